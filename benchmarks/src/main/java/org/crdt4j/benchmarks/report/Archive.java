@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The stored runs, the newest first. */
@@ -49,14 +51,11 @@ public final class Archive {
         return runs;
     }
 
-    /** Returns the JDK releases with complete runs of workloads, in ascending order. */
-    List<String> jdks() {
-        return runs.stream()
-                .filter(run -> isWhole(run) && run.kind() == Section.Kind.WORKLOADS)
-                .map(Run::jdkRelease)
-                .distinct()
-                .sorted(Comparator.comparingInt(Integer::parseInt))
-                .toList();
+    /** Returns the newest complete run with figures of a section for each JDK release, in ascending order of releases. */
+    List<Run> newestOnEachJdk(Section section) {
+        Map<Integer, Run> byRelease = new TreeMap<>();
+        newest(section).forEach(run -> byRelease.putIfAbsent(Integer.parseInt(run.jdkRelease()), run));
+        return List.copyOf(byRelease.values());
     }
 
     /** Returns the newest complete run on a JDK release that has figures of a section. */

@@ -91,8 +91,7 @@ final class OwnTables {
         return ratio <= SHUFFLED_LIMIT
                 ? List.of()
                 : List.of("W9 shuffled operations: target missed, " + Quantity.ratio(ratio)
-                        + " of the same in order where at most " + Quantity.ratio(SHUFFLED_LIMIT)
-                        + " was to be reached");
+                        + " of the same in order instead of at most " + Quantity.ratio(SHUFFLED_LIMIT));
     }
 
     private static Optional<Figure> find(Results results, Measure measure, String contender) {

@@ -5,16 +5,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates the page on performance: a handwritten template with tables, pictures and missed targets from the newest runs. */
+/** Generates the page on performance: a handwritten template with tables and missed targets from the newest runs. */
 final class PerformancePage {
 
     private static final String TEMPLATE = "performance.md.in";
-    private static final Pattern PLACE = Pattern.compile("\\{\\{([a-z]+)}}");
+    private static final Pattern PLACE = Pattern.compile("\\{\\{([a-z ]+)}}");
+    private static final String LINK = "link ";
     private static final String RESULTS = "../benchmarks/results/";
     private static final String NOT_YET = "No run of this has been kept yet.\n";
 
@@ -43,60 +45,44 @@ final class PerformancePage {
     }
 
     private String fill(String place) {
+        if (place.startsWith(LINK)) {
+            return links(Section.valueOf(place.substring(LINK.length()).toUpperCase(Locale.ROOT)));
+        }
         return switch (place) {
-            case "workloads" -> onEachJdk(this::workloads);
-            case "peers" -> onEachJdk(run -> RunPages.markdown(new Table(RunPages.workloads(run)).peers()));
-            case "allocation" -> onEachJdk(run -> RunPages.markdown(new Table(RunPages.workloads(run)).allocation()));
-            case "behind" -> onEachJdk(PerformancePage::behind);
-            case "elements" -> picture(Section.ELEMENTS);
-            case "replicas" -> picture(Section.REPLICAS);
-            case "values" -> picture(Section.VALUES);
-            case "heap" -> picture(Section.HEAP);
-            case "worst" -> table(Section.WORST, OwnTables::worst);
+            case "workloads" ->
+                newest(Section.WORKLOADS).map(PerformancePage::workloads).orElse(NOT_YET);
+            case "behind" ->
+                newest(Section.WORKLOADS).map(PerformancePage::behind).orElse(NOT_YET);
             case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
-            case "tree" -> table(Section.TREE, OwnTables::tree);
-            case "objects" -> table(Section.OBJECTS, results -> RunPages.figures(results, Section.OBJECTS));
-            case "storage" -> table(Section.STORAGE, results -> RunPages.figures(results, Section.STORAGE));
+            case "objects" -> figures(Section.OBJECTS);
+            case "storage" -> figures(Section.STORAGE);
             case "pair" -> table(Section.PAIR, NetworkTables::pair);
             case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);
-            case "simulated" ->
-                picture(Section.SIMULATED)
-                        + "\n"
-                        + newest(Section.SIMULATED)
-                                .map(run -> RunPages.figures(run.results(), Section.SIMULATED)
-                                        .markdown())
-                                .orElse("");
+            case "simulated" -> figures(Section.SIMULATED);
             case "networkbehind" ->
                 newest(Section.CLUSTER).map(PerformancePage::behind).orElse(NOT_YET);
             default -> throw new IllegalArgumentException("the template asks for {{" + place + "}}, which is unknown");
         };
     }
 
-    private String onEachJdk(Function<Run, String> part) {
-        List<String> parts = new ArrayList<>();
-        for (String jdk : archive.jdks()) {
-            archive.newest(Section.WORKLOADS, jdk)
-                    .ifPresent(run -> parts.add("JDK " + run.jdk() + ":\n\n" + part.apply(run)));
+    /** Links to the pages of the newest runs of a section, one for each JDK. */
+    private String links(Section section) {
+        List<String> links = new ArrayList<>();
+        for (Run run : archive.newestOnEachJdk(section)) {
+            links.add("[JDK " + run.jdkRelease() + ", " + run.date() + "](" + RESULTS + run.name() + ".md)");
         }
-        return parts.isEmpty() ? NOT_YET : String.join("\n", parts);
+        return links.isEmpty() ? "not measured yet" : String.join(" and ", links);
     }
 
-    private String workloads(Run run) {
-        String name = run.name();
-        return source(run) + "\n" + new Table(RunPages.workloads(run)).summary().markdown()
-                + "\n![Times the floor, JDK "
-                + run.jdkRelease() + "](" + RESULTS + RunPages.picture(run, Section.WORKLOADS) + ")\n"
-                + (run.failed().isEmpty()
-                        ? ""
-                        : "\nWithout a figure in " + name + ":\n\n" + RunPages.list(run.failed()));
+    private static String workloads(Run run) {
+        return new Table(RunPages.workloads(run)).summary().markdown() + "\n" + source(run)
+                + (run.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(run.failed()));
     }
 
-    /** Formats machine, JDK, commit and settings, with a link to all figures. */
+    /** Formats machine, JDK and commit, with a link to the settings and all figures. */
     private static String source(Run run) {
-        return "Machine: " + run.machine() + ". "
-                + run.virtualMachines() + ". Commit " + run.commit() + ", " + run.date()
-                + ", " + run.mode() + " run: " + run.settings() + " ([all figures](" + RESULTS + run.name()
-                + ".md)).\n";
+        return "Machine: " + run.machine() + ". JDK " + run.jdk() + ". Commit " + run.commit() + ", " + run.date()
+                + ", " + run.mode() + " run ([settings and all figures](" + RESULTS + run.name() + ".md)).\n";
     }
 
     private static String behind(Run run) {
@@ -104,11 +90,8 @@ final class PerformancePage {
         return lines.isEmpty() ? "Nowhere in this run.\n" : RunPages.list(lines);
     }
 
-    private String picture(Section section) {
-        return newest(section)
-                .map(run -> "![" + section.title() + "](" + RESULTS + RunPages.picture(run, section) + ")\n\n"
-                        + source(run))
-                .orElse(NOT_YET);
+    private String figures(Section section) {
+        return table(section, results -> RunPages.figures(results, section));
     }
 
     private String table(Section section, Function<Results, Grid> maker) {
@@ -117,7 +100,8 @@ final class PerformancePage {
                 .orElse(NOT_YET);
     }
 
+    /** Returns the newest run on the oldest JDK: the page shows one JDK, and links to the others. */
     private Optional<Run> newest(Section section) {
-        return archive.newest(section).stream().findFirst();
+        return archive.newestOnEachJdk(section).stream().findFirst();
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates the page and the pictures of a run from its JSON. */
@@ -112,7 +113,18 @@ public final class RunPages {
         }
         append(text, "Where ours is behind", list(behind(run)));
         append(text, "Without a figure", list(run.failed()));
+        append(text, "Charts", charts(run));
         return text.toString();
+    }
+
+    private static String charts(Run run) {
+        List<Section> sections = new ArrayList<>(curves(run));
+        if (!workloads(run).rows().isEmpty()) {
+            sections.add(0, Section.WORKLOADS);
+        }
+        return sections.stream()
+                .map(section -> "![" + section.title() + "](" + picture(run, section) + ")\n")
+                .collect(Collectors.joining("\n"));
     }
 
     static String markdown(Grid grid) {

@@ -116,7 +116,7 @@ final class Table {
         String reached = target.kind() == Target.Kind.TIMES_FLOOR
                 ? ratio(row.ratio(Comparison.OURS, Comparison.FLOOR)) + " of the floor"
                 : Quantity.of(ours.value(), ours.unit());
-        return "target missed, " + reached + " where at most " + target.text(ours.unit()) + " was to be reached";
+        return "target missed, " + reached + " instead of at most " + target.text(ours.unit());
     }
 
     private Optional<String> bestPeer(Row row) {

@@ -63,6 +63,21 @@ class DocsTest {
         assertTrue(archive.newest(Section.TREE, "17").isEmpty());
     }
 
+    @Test
+    void page_showsTheOldestJdk_andLinksToTheNewestRunOfEach() {
+        Run old = ReportTest.run(ReportTest.RAW);
+        Run newer = at(old, "2026-01-03T00:00Z", "full", "");
+        Run on25 = new Run(
+                old.kind(), "full", "", "def5678", "2026-01-04T00:00Z", "any", "25.0.3", List.of(), old.results());
+        Archive archive = new Archive(List.of(old, on25, newer));
+        assertTrue(
+                PerformancePage.render("{{workloads}}", archive).contains("JDK 17.0.15. Commit abc1234, 2026-01-03"));
+        assertEquals(
+                "[JDK 17, 2026-01-03](../benchmarks/results/2026-01-03-abc1234.md)"
+                        + " and [JDK 25, 2026-01-04](../benchmarks/results/2026-01-04-def5678-jdk25.md)",
+                PerformancePage.render("{{link workloads}}", archive));
+    }
+
     private static Run at(Run run, String finished, String mode, String only) {
         return new Run(
                 run.kind(), mode, only, run.commit(), finished, run.machine(), run.jdk(), List.of(), run.results());
@@ -79,7 +94,7 @@ class DocsTest {
     @Test
     void template_withAPlaceThatNobodyFills_isRefused() {
         Archive empty = new Archive(List.of());
-        assertEquals("No run of this has been kept yet.", PerformancePage.render("{{worst}}", empty));
+        assertEquals("No run of this has been kept yet.", PerformancePage.render("{{pair}}", empty));
         assertThrows(IllegalArgumentException.class, () -> PerformancePage.render("{{nonsense}}", empty));
     }
 }

@@ -115,7 +115,7 @@ class ReportTest {
         assertTrue(page.contains("| TLS 1.3 | 45,678 |  | 123 us |  |  |"), page);
         assertTrue(page.contains("| JGroups | 8 |  |  |  | 120 B |"), page);
         assertTrue(page.contains("JDK 17.0.15; full run: at fixed rates"), page);
-        assertTrue(page.contains("target missed, 160 B where at most 150 B was to be reached; 1.33x of JGroups"), page);
+        assertTrue(page.contains("target missed, 160 B instead of at most 150 B; 1.33x of JGroups"), page);
     }
 
     @Test
@@ -160,12 +160,11 @@ class ReportTest {
     void behind_namesMissedTargetsAndPeersThatTakeLess_andNothingElse() {
         assertEquals(
                 List.of(
-                        "W4 set: join of full states, N = 100,000: target missed, 2.00x of the floor where at most 0.50x"
-                                + " was to be reached; 1.25x of Atomix"),
+                        "W4 set: join of full states, N = 100,000: target missed, 2.00x of the floor instead of at most 0.50x"
+                                + "; 1.25x of Atomix"),
                 RunPages.behind(run(RAW)));
         assertEquals(
-                List.of(
-                        "W7 set: bytes, N = 10,000: target missed, 390,001 B where at most 390,000 B was to be reached"),
+                List.of("W7 set: bytes, N = 10,000: target missed, 390,001 B instead of at most 390,000 B"),
                 RunPages.behind(run("[" + Results.entry(Measure.WIRE_BYTES, 10_000, "OURS", 390_001) + "]")));
         assertEquals(
                 List.of(),
