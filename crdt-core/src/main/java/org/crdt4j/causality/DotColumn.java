@@ -24,17 +24,17 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     private static final int MIN_EQUAL = 8;
 
     private long[] words;
-    private final Palette palette;
+    private final ReplicaDictionary dictionary;
     private Object @Nullable [] beside;
 
     DotColumn() {
         words = new long[0];
-        palette = new Palette();
+        dictionary = new ReplicaDictionary();
     }
 
     DotColumn(DotColumn<S> original) {
         words = original.words.clone();
-        palette = original.palette.copy();
+        dictionary = original.dictionary.copy();
         beside = original.beside == null ? null : original.beside.clone();
     }
 
@@ -71,8 +71,8 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     /** Called before a row is removed. */
     void leaving(int row) {}
 
-    final Palette palette() {
-        return palette;
+    final ReplicaDictionary dictionary() {
+        return dictionary;
     }
 
     /** Returns whether the store in a row is a single dot, packed into its word. */
@@ -92,7 +92,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /** Returns whether the store in a row is exactly this dot. */
     final boolean isOne(int row, ReplicaId origin, long counter) {
-        return counter(row) == counter && palette.origin(origin(row)).equals(origin);
+        return counter(row) == counter && dictionary.origin(origin(row)).equals(origin);
     }
 
     /**
@@ -102,7 +102,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final int @Nullable [] differing(int size, DotColumn<S> other, int otherSize) {
         int rows = Math.min(size, otherSize);
         int limit = rows / MIN_EQUAL;
-        boolean comparable = beside == null && other.beside == null && palette.agrees(other.palette);
+        boolean comparable = beside == null && other.beside == null && dictionary.agrees(other.dictionary);
         if (!comparable || Math.abs(size - otherSize) > limit) {
             return null;
         }
@@ -124,12 +124,12 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /** Returns whether a cover contains the dot in a row, which must be a single dot. */
     final boolean isCovered(int row, DotCover cover) {
-        return cover.covers(palette.origin(origin(row)), counter(row));
+        return cover.covers(dictionary.origin(origin(row)), counter(row));
     }
 
     /** Puts a dot into a row, without its payload, and returns whether it fits. */
     final boolean place(int row, ReplicaId origin, long counter) {
-        int number = counter > COUNTER ? -1 : palette.findOrAdd(origin);
+        int number = counter > COUNTER ? -1 : dictionary.findOrAdd(origin);
         if (number < 0) {
             return false;
         }
@@ -151,7 +151,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final void take(int row, DotColumn<S> from, int fromRow) {
         if (!from.isOne(fromRow)) {
             set(row, from.get(fromRow));
-        } else if (place(row, from.palette.origin(from.origin(fromRow)), from.counter(fromRow))) {
+        } else if (place(row, from.dictionary.origin(from.origin(fromRow)), from.counter(fromRow))) {
             takePayload(row, from, fromRow);
         } else {
             setBeside(row, from.get(fromRow));
@@ -195,7 +195,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final S get(int row) {
         long word = words[row];
         if ((word & COUNTER) != 0) {
-            return store(row, palette.origin((int) (word >>> COUNTER_BITS)), word & COUNTER);
+            return store(row, dictionary.origin((int) (word >>> COUNTER_BITS)), word & COUNTER);
         }
         return word == BESIDE ? (S) beside[row] : emptyStore();
     }
@@ -211,7 +211,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     @Override
     final void forEachDot(int row, DotConsumer action) {
         if (isOne(row)) {
-            action.accept(palette.origin(origin(row)), counter(row));
+            action.accept(dictionary.origin(origin(row)), counter(row));
         } else {
             get(row).forEachDot(action);
         }

@@ -88,7 +88,7 @@ final class JoinByDots<K, S extends DotStore<S>> {
         if (!(target.column() instanceof DotColumn<S> column)) {
             return;
         }
-        long[] seen = contiguous(column.palette(), scope.mine());
+        long[] seen = contiguous(column.dictionary(), scope.mine());
         for (int row = target.size() - 1; row >= 0; row--) {
             S several = column.isOne(row) ? null : column.get(row);
             S kept = several == null ? null : several.bottom().join(several, scope);
@@ -109,7 +109,7 @@ final class JoinByDots<K, S extends DotStore<S>> {
     }
 
     private void takeNew(DotColumn<S> theirs) {
-        long[] seen = contiguous(theirs.palette(), scope.mine());
+        long[] seen = contiguous(theirs.dictionary(), scope.mine());
         for (int row = 0; row < other.size(); row++) {
             if (!theirs.isOne(row)) {
                 target.joinRow(other, row, scope, observer);
@@ -129,8 +129,8 @@ final class JoinByDots<K, S extends DotStore<S>> {
 
     /* from the last row to the first, because the last row takes the place of a removed one */
     private void dropRemoved(DotColumn<S> mine, LiveDots live) {
-        long[] seen = contiguous(mine.palette(), scope.theirs());
-        int[] theirNumbers = live.numbersOf(mine.palette());
+        long[] seen = contiguous(mine.dictionary(), scope.theirs());
+        int[] theirNumbers = live.numbersOf(mine.dictionary());
         for (int row = target.size() - 1; row >= 0; row--) {
             boolean stays = mine.isOne(row)
                     && (!isCovered(mine, row, seen, scope.theirs())
@@ -154,10 +154,10 @@ final class JoinByDots<K, S extends DotStore<S>> {
     }
 
     /** Returns, for each replica of a palette, the event up to which all are covered. */
-    private static long[] contiguous(Palette palette, DotCover cover) {
-        long[] contiguous = new long[palette.size()];
+    private static long[] contiguous(ReplicaDictionary dictionary, DotCover cover) {
+        long[] contiguous = new long[dictionary.size()];
         for (int number = 0; number < contiguous.length; number++) {
-            contiguous[number] = cover.contiguous(palette.origin(number));
+            contiguous[number] = cover.contiguous(dictionary.origin(number));
         }
         return contiguous;
     }

@@ -11,25 +11,25 @@ final class LiveDots {
     private static final int MAX_BITS_PER_ROW = 64;
     private static final long[] NO_BITS = {};
 
-    private final Palette palette;
+    private final ReplicaDictionary dictionary;
     private final long[] least;
     private final long[][] bits;
 
-    private LiveDots(Palette palette, long[] least, long[][] bits) {
-        this.palette = palette;
+    private LiveDots(ReplicaDictionary dictionary, long[] least, long[][] bits) {
+        this.dictionary = dictionary;
         this.least = least;
         this.bits = bits;
     }
 
     /** Creates an empty set of dots. */
     LiveDots() {
-        this(new Palette(), new long[0], new long[0][]);
+        this(new ReplicaDictionary(), new long[0], new long[0][]);
     }
 
     static LiveDots of(DotColumn<?> column, int rows) {
-        Palette palette = column.palette();
-        long[] least = new long[palette.size()];
-        long[] greatest = new long[palette.size()];
+        ReplicaDictionary dictionary = column.dictionary();
+        long[] least = new long[dictionary.size()];
+        long[] greatest = new long[dictionary.size()];
         Arrays.fill(least, Long.MAX_VALUE);
         for (int row = 0; row < rows; row++) {
             long counter = column.counter(row);
@@ -39,7 +39,7 @@ final class LiveDots {
                 greatest[origin] = Math.max(greatest[origin], counter);
             }
         }
-        LiveDots live = new LiveDots(palette, least, bitmaps(least, greatest, rows));
+        LiveDots live = new LiveDots(dictionary, least, bitmaps(least, greatest, rows));
         for (int row = 0; row < rows; row++) {
             long counter = column.counter(row);
             if (counter != 0) {
@@ -81,10 +81,10 @@ final class LiveDots {
     }
 
     /** Returns the index here of each replica of another palette, -1 if it is unknown. */
-    int[] numbersOf(Palette other) {
+    int[] numbersOf(ReplicaDictionary other) {
         int[] numbers = new int[other.size()];
         for (int number = 0; number < numbers.length; number++) {
-            numbers[number] = palette.find(other.origin(number));
+            numbers[number] = dictionary.find(other.origin(number));
         }
         return numbers;
     }

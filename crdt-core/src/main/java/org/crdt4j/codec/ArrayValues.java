@@ -98,8 +98,8 @@ final class ArrayValues {
         return Map.copyOf(elements);
     }
 
-    private static <A> Counted<A> counted(BiConsumer<A, ValueWriter> writer, Function<ValueReader, A> reader) {
-        return new Counted<>(
+    private static <A> LengthPrefixed<A> counted(BiConsumer<A, ValueWriter> writer, Function<ValueReader, A> reader) {
+        return new LengthPrefixed<>(
                 (array, out) -> {
                     checkNoKey(array, out);
                     writer.accept(array, out);
@@ -126,7 +126,7 @@ final class ArrayValues {
         }
     }
 
-    private static <A> Counted<A> numbers(
+    private static <A> LengthPrefixed<A> numbers(
             int width, Function<Integer, A> maker, BiConsumer<A, ByteBuffer> put, BiConsumer<A, ByteBuffer> get) {
         return counted(
                 (array, out) -> {

@@ -21,16 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class Platform {
 
     static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
-            entry(Tag.URI, new Counted<>(Platform::writeUri, Platform::readUri)),
+            entry(Tag.URI, new LengthPrefixed<>(Platform::writeUri, Platform::readUri)),
             entry(
                     Tag.CURRENCY,
-                    Counted.<Currency>scalar(
+                    LengthPrefixed.<Currency>scalar(
                             (value, out) -> Text.write(value.getCurrencyCode(), out), Platform::readCurrency)),
-            entry(Tag.LOCALE, Counted.scalar(Platform::writeLocale, Platform::readLocale)),
-            entry(Tag.BITS, Counted.<BitSet>scalar((value, out) -> out.write(value.toByteArray()), Platform::readBits)),
+            entry(Tag.LOCALE, LengthPrefixed.scalar(Platform::writeLocale, Platform::readLocale)),
+            entry(
+                    Tag.BITS,
+                    LengthPrefixed.<BitSet>scalar((value, out) -> out.write(value.toByteArray()), Platform::readBits)),
             entry(
                     Tag.ENTRY,
-                    new Counted<Map.Entry<?, ?>>(
+                    new LengthPrefixed<Map.Entry<?, ?>>(
                             (value, out) -> {
                                 out.writePart(value.getKey());
                                 out.writePart(value.getValue());
@@ -38,17 +40,17 @@ final class Platform {
                             in -> entryOf(in.readPart(), in.readPart()))),
             entry(
                     Tag.OPTIONAL_INT,
-                    Counted.<OptionalInt>scalar(
+                    LengthPrefixed.<OptionalInt>scalar(
                             (value, out) -> value.ifPresent(out::writeZigzag),
                             in -> in.remaining() == 0 ? OptionalInt.empty() : OptionalInt.of(in.readInteger()))),
             entry(
                     Tag.OPTIONAL_LONG,
-                    Counted.<OptionalLong>scalar(
+                    LengthPrefixed.<OptionalLong>scalar(
                             (value, out) -> value.ifPresent(out::writeZigzag),
                             in -> in.remaining() == 0 ? OptionalLong.empty() : OptionalLong.of(in.readZigzag()))),
             entry(
                     Tag.OPTIONAL_DOUBLE,
-                    Counted.<OptionalDouble>scalar(
+                    LengthPrefixed.<OptionalDouble>scalar(
                             (value, out) ->
                                     value.ifPresent(number -> out.writeFixed(Double.doubleToLongBits(number), 8)),
                             in -> in.remaining() == 0

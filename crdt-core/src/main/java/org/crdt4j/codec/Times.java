@@ -32,18 +32,18 @@ final class Times {
     static final Map<Integer, ValueFormat<?>> FORMATS = Map.ofEntries(
             entry(
                     Tag.LOCAL_DATE,
-                    Counted.<LocalDate>scalar(
+                    LengthPrefixed.<LocalDate>scalar(
                             (value, out) -> out.writeZigzag(value.toEpochDay()),
                             in -> LocalDate.ofEpochDay(in.readZigzag()))),
-            entry(Tag.LOCAL_TIME, Counted.scalar(Times::writeTime, Times::readTime)),
+            entry(Tag.LOCAL_TIME, LengthPrefixed.scalar(Times::writeTime, Times::readTime)),
             entry(
                     Tag.LOCAL_DATE_TIME,
-                    Counted.<LocalDateTime>scalar(
+                    LengthPrefixed.<LocalDateTime>scalar(
                             (value, out) -> writeInstant(value.toInstant(ZoneOffset.UTC), out),
                             in -> LocalDateTime.ofInstant(readInstant(in), ZoneOffset.UTC))),
             entry(
                     Tag.OFFSET_TIME,
-                    Counted.<OffsetTime>scalar(
+                    LengthPrefixed.<OffsetTime>scalar(
                             (value, out) -> {
                                 writeTime(value.toLocalTime(), out);
                                 writeOffset(value.getOffset(), out);
@@ -51,16 +51,16 @@ final class Times {
                             in -> OffsetTime.of(readTime(in), readOffset(in)))),
             entry(
                     Tag.OFFSET_DATE_TIME,
-                    Counted.<OffsetDateTime>scalar(
+                    LengthPrefixed.<OffsetDateTime>scalar(
                             (value, out) -> {
                                 writeInstant(value.toInstant(), out);
                                 writeOffset(value.getOffset(), out);
                             },
                             in -> OffsetDateTime.ofInstant(readInstant(in), readOffset(in)))),
-            entry(Tag.ZONED_DATE_TIME, new Counted<>(Times::writeZoned, Times::readZoned)),
+            entry(Tag.ZONED_DATE_TIME, new LengthPrefixed<>(Times::writeZoned, Times::readZoned)),
             entry(
                     Tag.DURATION,
-                    Counted.<Duration>scalar(
+                    LengthPrefixed.<Duration>scalar(
                             (value, out) -> {
                                 out.writeZigzag(value.getSeconds());
                                 out.writeVarint(value.getNano());
@@ -68,7 +68,7 @@ final class Times {
                             in -> Duration.ofSeconds(in.readZigzag(), in.readCount(NANOS_OF_SECOND - 1)))),
             entry(
                     Tag.PERIOD,
-                    Counted.<Period>scalar(
+                    LengthPrefixed.<Period>scalar(
                             (value, out) -> {
                                 out.writeZigzag(value.getYears());
                                 out.writeZigzag(value.getMonths());
@@ -77,11 +77,11 @@ final class Times {
                             in -> Period.of(in.readInteger(), in.readInteger(), in.readInteger()))),
             entry(
                     Tag.YEAR,
-                    Counted.<Year>scalar(
+                    LengthPrefixed.<Year>scalar(
                             (value, out) -> out.writeZigzag(value.getValue()), in -> Year.of(in.readInteger()))),
             entry(
                     Tag.YEAR_MONTH,
-                    Counted.<YearMonth>scalar(
+                    LengthPrefixed.<YearMonth>scalar(
                             (value, out) -> {
                                 out.writeZigzag(value.getYear());
                                 out.write(value.getMonthValue());
@@ -89,7 +89,7 @@ final class Times {
                             in -> YearMonth.of(in.readInteger(), in.read()))),
             entry(
                     Tag.MONTH_DAY,
-                    Counted.<MonthDay>scalar(
+                    LengthPrefixed.<MonthDay>scalar(
                             (value, out) -> {
                                 out.write(value.getMonthValue());
                                 out.write(value.getDayOfMonth());
@@ -97,15 +97,16 @@ final class Times {
                             in -> MonthDay.of(in.read(), in.read()))),
             entry(
                     Tag.MONTH,
-                    Counted.<Month>scalar((value, out) -> out.write(value.getValue()), in -> Month.of(in.read()))),
+                    LengthPrefixed.<Month>scalar(
+                            (value, out) -> out.write(value.getValue()), in -> Month.of(in.read()))),
             entry(
                     Tag.DAY_OF_WEEK,
-                    Counted.<DayOfWeek>scalar(
+                    LengthPrefixed.<DayOfWeek>scalar(
                             (value, out) -> out.write(value.getValue()), in -> DayOfWeek.of(in.read()))),
-            entry(Tag.ZONE_OFFSET, Counted.scalar(Times::writeOffset, Times::readOffset)),
+            entry(Tag.ZONE_OFFSET, LengthPrefixed.scalar(Times::writeOffset, Times::readOffset)),
             entry(
                     Tag.ZONE_REGION,
-                    Counted.<ZoneId>scalar((value, out) -> Text.write(value.getId(), out), Times::readRegion)));
+                    LengthPrefixed.<ZoneId>scalar((value, out) -> Text.write(value.getId(), out), Times::readRegion)));
 
     static final Map<Class<?>, Integer> TAGS = Map.ofEntries(
             entry(LocalDate.class, Tag.LOCAL_DATE),

@@ -46,7 +46,7 @@ final class ValueClasses {
             formats[tag] = new OfKnownClass(tag);
         }
         OfKnownClass ofOwnClass = new OfKnownClass(Tag.OWN);
-        formats[Tag.OWN] = new Counted<>(ofOwnClass::write, ofOwnClass::read);
+        formats[Tag.OWN] = new LengthPrefixed<>(ofOwnClass::write, ofOwnClass::read);
     }
 
     /** Returns whether values of a class or its subclasses have been stored without registration since the first version. */

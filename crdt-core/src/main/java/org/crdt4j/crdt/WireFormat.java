@@ -227,7 +227,7 @@ public interface WireFormat<T> {
             public Causal<S> read(WireInput in) {
                 CausalContext context = context().read(in);
                 S content = store.read(in);
-                content.forEachDot(new Inside(context));
+                content.forEachDot(new CoveredDotsCheck(context));
                 return new Causal<>(content, context);
             }
         };

@@ -20,16 +20,16 @@ final class Decisions {
 
     private static final int FEW = 1_000;
 
-    private final List<Line> lines = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
 
-    private static final class Line implements Comparable<Line> {
+    private static final class Row implements Comparable<Row> {
 
         private final LogEntry<Long> entry;
         private boolean decided;
         private boolean accepted;
         private BigInteger left = BigInteger.ZERO;
 
-        Line(LogEntry<Long> entry) {
+        Row(LogEntry<Long> entry) {
             this.entry = entry;
         }
 
@@ -54,7 +54,7 @@ final class Decisions {
         }
 
         @Override
-        public int compareTo(Line other) {
+        public int compareTo(Row other) {
             return entry.compareTo(other.entry);
         }
     }
@@ -67,7 +67,7 @@ final class Decisions {
 
     /** Returns the remaining stock. */
     BigInteger available() {
-        return lines.isEmpty() ? BigInteger.ZERO : lines.get(lines.size() - 1).left;
+        return rows.isEmpty() ? BigInteger.ZERO : rows.get(rows.size() - 1).left;
     }
 
     /**
@@ -76,37 +76,37 @@ final class Decisions {
      */
     BigInteger leftAt(HybridTimestamp time) {
         int before = count(time, false);
-        BigInteger least = before == 0 ? BigInteger.ZERO : lines.get(before - 1).left;
-        for (Line line : lines.subList(before, count(time, true))) {
-            least = least.min(line.left);
+        BigInteger least = before == 0 ? BigInteger.ZERO : rows.get(before - 1).left;
+        for (Row row : rows.subList(before, count(time, true))) {
+            least = least.min(row.left);
         }
         return least;
     }
 
     /** Returns the time of the last event, {@link HybridTimestamp#ZERO} if there is none. */
     HybridTimestamp latest() {
-        return lines.isEmpty()
+        return rows.isEmpty()
                 ? HybridTimestamp.ZERO
-                : lines.get(lines.size() - 1).entry.time();
+                : rows.get(rows.size() - 1).entry.time();
     }
 
     /** Returns whether rebuilding the order is cheaper than adding these events one by one. */
     boolean isWorthRebuilding(List<LogEntry<Long>> entries) {
         return entries.size() > FEW
-                && !lines.isEmpty()
-                && entries.stream().anyMatch(entry -> entry.compareTo(lines.get(lines.size() - 1).entry) < 0);
+                && !rows.isEmpty()
+                && entries.stream().anyMatch(entry -> entry.compareTo(rows.get(rows.size() - 1).entry) < 0);
     }
 
     /** Adds events that are not here yet. Returns the reservations among them, and the existing reservations whose decision has changed. */
     Difference addAll(Collection<LogEntry<Long>> entries) {
-        List<Line> fresh = new ArrayList<>();
-        entries.forEach(entry -> fresh.add(new Line(entry)));
+        List<Row> fresh = new ArrayList<>();
+        entries.forEach(entry -> fresh.add(new Row(entry)));
         fresh.sort(null);
-        int first = lines.size();
-        for (Line line : fresh) {
-            boolean isLast = lines.isEmpty() || lines.get(lines.size() - 1).compareTo(line) < 0;
-            int position = isLast ? lines.size() : -1 - Collections.binarySearch(lines, line);
-            lines.add(position, line);
+        int first = rows.size();
+        for (Row row : fresh) {
+            boolean isLast = rows.isEmpty() || rows.get(rows.size() - 1).compareTo(row) < 0;
+            int position = isLast ? rows.size() : -1 - Collections.binarySearch(rows, row);
+            rows.add(position, row);
             first = Math.min(first, position);
         }
         return decideFrom(first, fresh.size());
@@ -114,23 +114,23 @@ final class Decisions {
 
     private Difference decideFrom(int first, int undecided) {
         Difference difference = new Difference(new ArrayList<>(), new ArrayList<>());
-        BigInteger stock = first == 0 ? BigInteger.ZERO : lines.get(first - 1).left;
+        BigInteger stock = first == 0 ? BigInteger.ZERO : rows.get(first - 1).left;
         int open = undecided;
-        for (int index = first; index < lines.size(); index++) {
-            Line line = lines.get(index);
-            boolean isNew = !line.decided;
-            boolean before = line.accepted;
-            boolean isSame = !line.decide(stock);
-            if (isNew && line.isReservation()) {
-                difference.made.add(line.reservation());
-            } else if (line.accepted != before && line.isReservation()) {
-                difference.changed.add(line.reservation());
+        for (int index = first; index < rows.size(); index++) {
+            Row row = rows.get(index);
+            boolean isNew = !row.decided;
+            boolean before = row.accepted;
+            boolean isSame = !row.decide(stock);
+            if (isNew && row.isReservation()) {
+                difference.made.add(row.reservation());
+            } else if (row.accepted != before && row.isReservation()) {
+                difference.changed.add(row.reservation());
             }
             open -= isNew ? 1 : 0;
             if (isSame && open == 0) {
                 break;
             }
-            stock = line.left;
+            stock = row.left;
         }
         return difference;
     }
@@ -141,17 +141,17 @@ final class Decisions {
     /** Returns the reservations before a time, or the other ones, in order. */
     List<Reservation> reservations(HybridTimestamp watermark, boolean before) {
         int count = count(watermark, false);
-        return (before ? lines.subList(0, count) : lines.subList(count, lines.size()))
-                .stream().filter(Line::isReservation).map(Line::reservation).toList();
+        return (before ? rows.subList(0, count) : rows.subList(count, rows.size()))
+                .stream().filter(Row::isReservation).map(Row::reservation).toList();
     }
 
     /* returns the number of events before a time, or up to and including it */
     private int count(HybridTimestamp time, boolean included) {
         int low = 0;
-        int high = lines.size();
+        int high = rows.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (lines.get(middle).entry.time().compareTo(time) < (included ? 1 : 0)) {
+            if (rows.get(middle).entry.time().compareTo(time) < (included ? 1 : 0)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -162,12 +162,12 @@ final class Decisions {
 
     /** Returns the decision on a known reservation. */
     Reservation find(LogEntry<Long> entry) {
-        return lines.get(Collections.binarySearch(lines, new Line(entry))).reservation();
+        return rows.get(Collections.binarySearch(rows, new Row(entry))).reservation();
     }
 
     /** Returns all reservations, in order. */
     List<Reservation> reservations() {
-        return lines.stream().filter(Line::isReservation).map(Line::reservation).toList();
+        return rows.stream().filter(Row::isReservation).map(Row::reservation).toList();
     }
 
     /** Returns the stock that remained after each event, for checks. */
@@ -175,12 +175,12 @@ final class Decisions {
         return new AbstractList<>() {
             @Override
             public BigInteger get(int index) {
-                return lines.get(index).left;
+                return rows.get(index).left;
             }
 
             @Override
             public int size() {
-                return lines.size();
+                return rows.size();
             }
         };
     }

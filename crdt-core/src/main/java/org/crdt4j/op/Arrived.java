@@ -35,8 +35,8 @@ final class Arrived<O> {
 
     /* passes on the dependencies that are not known to be delivered */
     void forEachNeed(Origins<O> origins, ObjLongConsumer<Origin<O>> action) {
-        for (int at = from; at < end; at = Needs.after(needs, at)) {
-            action.accept(origins.at(Needs.index(needs, at)), Needs.counter(needs, at));
+        for (int at = from; at < end; at = MissingDependencies.after(needs, at)) {
+            action.accept(origins.at(MissingDependencies.index(needs, at)), MissingDependencies.counter(needs, at));
         }
     }
 }

@@ -44,7 +44,7 @@ final class Buffer<O> {
     }
 
     /* adds an operation that is not here yet; the caller may reuse lacking afterwards */
-    void add(Origin<O> origin, Tagged<O> operation, int bytes, Needs<O> lacking) {
+    void add(Origin<O> origin, Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
         pending++;
         pendingBytes += bytes;
         if (operation.dot().counter() == origin.delivered + 1) {
@@ -153,6 +153,6 @@ final class Buffer<O> {
     }
 
     void check() {
-        new Soundness<>(origins, ready).check(pending, pendingBytes, readyBytes);
+        new BufferInvariants<>(origins, ready).check(pending, pendingBytes, readyBytes);
     }
 }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CausalDelivery<O> {
 
-    /* This class tags operations. Scrutiny refuses invalid ones. Buffer holds the waiting ones and explains how they are found. */
+    /* This class tags operations. ArrivalCheck refuses invalid ones. Buffer holds the waiting ones and explains how they are found. */
 
     private static final int UNMEASURED = -1;
 
@@ -48,9 +48,9 @@ public final class CausalDelivery<O> {
     private final HybridClock clock;
     private final ToIntFunction<? super Tagged<O>> measure;
     final Origins<O> origins = new Origins<>();
-    private final News<O> news;
+    private final Frontier<O> frontier;
     private final Buffer<O> buffer = new Buffer<>(origins);
-    private final Scrutiny<O> scrutiny;
+    private final ArrivalCheck<O> arrivalCheck;
     private @Nullable CausalStability stability;
     private long highestOwn;
     private HybridTimestamp latest;
@@ -96,10 +96,10 @@ public final class CausalDelivery<O> {
         this.measure = Objects.requireNonNull(measure, "measure");
         this.latest = saved.time();
         this.self = origins.register(origins.get(saved.replica()));
-        this.news = new News<>(self);
-        this.scrutiny = new Scrutiny<>(self, origins, buffer, Objects.requireNonNull(limits, "limits"));
+        this.frontier = new Frontier<>(self);
+        this.arrivalCheck = new ArrivalCheck<>(self, origins, buffer, Objects.requireNonNull(limits, "limits"));
         saved.delivered().forEach((origin, counter) -> origins.register(origins.get(origin)).delivered = counter);
-        saved.dependencies().forEach((origin, counter) -> news.add(origins.register(origins.get(origin))));
+        saved.dependencies().forEach((origin, counter) -> frontier.add(origins.register(origins.get(origin))));
         for (Saved.Pending<O> each : saved.pending()) {
             restore(each);
         }
@@ -109,8 +109,8 @@ public final class CausalDelivery<O> {
     private void restore(Saved.Pending<O> saved) {
         Tagged<O> operation = saved.operation();
         Origin<O> origin = origins.get(operation.dot().replica());
-        if (!scrutiny.isKnown(origin, operation)) {
-            scrutiny.collectNeeds(operation);
+        if (!arrivalCheck.isKnown(origin, operation)) {
+            arrivalCheck.collectNeeds(operation);
             accept(origin, operation, saved.encodedBytes());
         }
     }
@@ -144,9 +144,9 @@ public final class CausalDelivery<O> {
                     + " before it was restarted: replay its operations up to that, or take the next incarnation");
         }
         Dot dot = new Dot(self.id, Math.addExact(self.delivered, 1));
-        VersionVector dependencies = news.dependencies();
+        VersionVector dependencies = frontier.dependencies();
         latest = nextAfter.apply(latest);
-        news.clear();
+        frontier.clear();
         self.delivered = dot.counter();
         if (stability != null) {
             stability.delivered(dot, dependencies);
@@ -200,12 +200,12 @@ public final class CausalDelivery<O> {
     private boolean take(Tagged<O> operation, int encodedBytes, boolean fromStorage) {
         Dot dot = operation.dot();
         Origin<O> origin = origins.get(dot.replica());
-        if (scrutiny.isKnown(origin, operation)) {
+        if (arrivalCheck.isKnown(origin, operation)) {
             return false;
         }
-        scrutiny.check(origin, operation, fromStorage);
+        arrivalCheck.check(origin, operation, fromStorage);
         int bytes = encodedBytes == UNMEASURED ? measure.applyAsInt(operation) : encodedBytes;
-        scrutiny.checkRoom(origin, dot, bytes);
+        arrivalCheck.checkRoom(origin, dot, bytes);
         if (fromStorage) {
             clock.resumeAfter(operation.time());
         } else {
@@ -218,8 +218,8 @@ public final class CausalDelivery<O> {
     private void accept(Origin<O> origin, Tagged<O> operation, int bytes) {
         noteTime(operation.time());
         noteNamed(origin, operation.dot().counter());
-        scrutiny.lacking.forEach(this::noteNamed);
-        buffer.add(origin, operation, bytes, scrutiny.lacking);
+        arrivalCheck.lacking.forEach(this::noteNamed);
+        buffer.add(origin, operation, bytes, arrivalCheck.lacking);
     }
 
     private void noteTime(HybridTimestamp time) {
@@ -243,9 +243,9 @@ public final class CausalDelivery<O> {
             return null;
         }
         Tagged<O> operation = buffer.deliver(origin);
-        news.add(origin);
+        frontier.add(origin);
         if (origin == self) {
-            news.drop(operation.dependencies());
+            frontier.drop(operation.dependencies());
         }
         if (stability != null) {
             stability.delivered(operation.dot(), operation.dependencies());
@@ -265,7 +265,7 @@ public final class CausalDelivery<O> {
      */
     public boolean advance(VersionVector joined) {
         if (joined.get(self.id) > self.delivered) {
-            throw Scrutiny.unknownToItself(new Dot(self.id, joined.get(self.id)));
+            throw ArrivalCheck.unknownToItself(new Dot(self.id, joined.get(self.id)));
         }
         return raise(joined);
     }
@@ -290,7 +290,7 @@ public final class CausalDelivery<O> {
             Origin<O> origin = origins.register(origins.get(id));
             if (origin.delivered < counter) {
                 origin.delivered = counter;
-                news.add(origin);
+                frontier.add(origin);
                 raised.add(origin);
             }
         });
@@ -382,7 +382,7 @@ public final class CausalDelivery<O> {
         return new Saved<>(
                 self.id,
                 delivered(),
-                news.dependencies(),
+                frontier.dependencies(),
                 latest,
                 operations,
                 stability().map(CausalStability::snapshot));

@@ -21,7 +21,7 @@ final class Origin<O> {
 
     long delivered;
     /** Whether an operation was delivered on which no operation of the delivery's own replica depends yet. */
-    boolean isNews;
+    boolean inFrontier;
 
     /** The operation after the last delivered one, once it has arrived. Later ones are in the window. */
     @Nullable
@@ -35,7 +35,7 @@ final class Origin<O> {
     Origin<O> awaited;
 
     private long awaitedCounter;
-    private long[] needs = Needs.NONE;
+    private long[] needs = MissingDependencies.NONE;
     private int cursor;
     private int needsEnd;
 
@@ -59,7 +59,7 @@ final class Origin<O> {
     }
 
     /* adds a new operation whose predecessor was not delivered */
-    void await(Tagged<O> operation, int bytes, Needs<O> lacking) {
+    void await(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
         if (window == null) {
             window = new Window<>();
         }
@@ -67,8 +67,8 @@ final class Origin<O> {
     }
 
     /* adds the next operation, which is new */
-    void come(Tagged<O> operation, int bytes, Needs<O> lacking) {
-        long[] packed = lacking.size() == 0 ? Needs.NONE : new long[lacking.packedLength()];
+    void come(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
+        long[] packed = lacking.size() == 0 ? MissingDependencies.NONE : new long[lacking.packedLength()];
         lacking.pack(packed, 0);
         comeNext(new Arrived<>(operation, bytes, packed, 0, packed.length));
     }
@@ -106,7 +106,7 @@ final class Origin<O> {
         next = null;
         isReady = false;
         awaited = null;
-        needs = Needs.NONE;
+        needs = MissingDependencies.NONE;
         cursor = 0;
         needsEnd = 0;
     }
@@ -116,15 +116,15 @@ final class Origin<O> {
     }
 
     int neededIndex() {
-        return Needs.index(needs, cursor);
+        return MissingDependencies.index(needs, cursor);
     }
 
     long neededCounter() {
-        return Needs.counter(needs, cursor);
+        return MissingDependencies.counter(needs, cursor);
     }
 
     void nextNeed() {
-        cursor = Needs.after(needs, cursor);
+        cursor = MissingDependencies.after(needs, cursor);
     }
 
     /* makes the next operation wait for the need under the cursor, which belongs to another origin */

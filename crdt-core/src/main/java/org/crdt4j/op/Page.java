@@ -24,7 +24,7 @@ final class Page<O> {
     final long number;
     private final @Nullable Tagged<O>[] operations;
     private final int[] starts = new int[SIZE];
-    private long[] entries = Needs.NONE;
+    private long[] entries = MissingDependencies.NONE;
     private int end;
 
     /** One bit for each operation that is here, so that a lookup of an absent one need not read the operations. */
@@ -50,7 +50,7 @@ final class Page<O> {
         return (here >>> counter & 1) == 0 ? null : operations[slot(counter)];
     }
 
-    void add(Tagged<O> operation, int bytes, Needs<O> lacking) {
+    void add(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
         int length = lacking.packedLength();
         if (end + 1 + length > entries.length) {
             grow(end + 1 + length);

@@ -54,7 +54,7 @@ final class Window<O> {
     }
 
     /* adds an operation that is not here yet */
-    void add(Tagged<O> operation, int bytes, Needs<O> lacking) {
+    void add(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
         long number = Page.number(operation.dot().counter());
         Page<O> page = page(number);
         if (page == null) {

@@ -25,27 +25,27 @@ final class Incoming {
      * Decodes a message, and unites it with those before it if it is a piece of a large object. What is refused here is refused again, and counted, when
      * it is received.
      */
-    static Incoming of(byte[] bytes, ReplicaState state, Gate gate) {
+    static Incoming of(byte[] bytes, ReplicaState state, ReplicaLock replicaLock) {
         Objects.requireNonNull(bytes, "message");
         Message message = null;
         try {
             message = state.codec().decode(MessageFormat.INSTANCE, bytes);
             if (message instanceof Message.Piece piece) {
-                unite(piece, state, gate);
+                unite(piece, state, replicaLock);
             }
         } catch (CrdtException refusal) { // see above
         }
         return new Incoming(bytes, message);
     }
 
-    static List<Incoming> all(List<byte[]> messages, ReplicaState state, Gate gate) {
-        return messages.stream().map(message -> of(message, state, gate)).toList();
+    static List<Incoming> all(List<byte[]> messages, ReplicaState state, ReplicaLock replicaLock) {
+        return messages.stream().map(message -> of(message, state, replicaLock)).toList();
     }
 
-    private static void unite(Message.Piece piece, ReplicaState state, Gate gate) {
+    private static void unite(Message.Piece piece, ReplicaState state, ReplicaLock replicaLock) {
         Assemblies.Open<?, ?, ?> row;
-        synchronized (gate.lock) {
-            row = gate.isOpen() ? state.assemblies().begun(piece).orElse(null) : null;
+        synchronized (replicaLock.lock) {
+            row = replicaLock.isOpen() ? state.assemblies().begun(piece).orElse(null) : null;
         }
         if (row != null) {
             row.unite(piece, state.codec(), state.clock().latestAcceptable());

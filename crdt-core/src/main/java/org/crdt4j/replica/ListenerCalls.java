@@ -37,8 +37,8 @@ public final class ListenerCalls {
     private final AtomicReference<@Nullable Consumer<Runnable>> network = new AtomicReference<>();
 
     /* each push sink has one of its own, so that a slow one does not hold up the others; then that of all listeners */
-    private final List<Outbox> outboxes = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Outbox ofListeners;
+    private final List<CallbackQueue> outboxes = new CopyOnWriteArrayList<>();
+    private volatile @Nullable CallbackQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
 
@@ -75,7 +75,7 @@ public final class ListenerCalls {
      * @return the calls that wait now
      */
     public int waiting() {
-        return outboxes.stream().mapToInt(Outbox::size).sum();
+        return outboxes.stream().mapToInt(CallbackQueue::size).sum();
     }
 
     /**
@@ -106,8 +106,8 @@ public final class ListenerCalls {
      */
     public boolean awaitPushes(Duration timeout) throws InterruptedException {
         long end = ticker.getAsLong() + TimeUnit.NANOSECONDS.convert(timeout);
-        for (Outbox outbox : outboxes) {
-            if (outbox != ofListeners && !outbox.awaitCalls(Math.max(1, end - ticker.getAsLong()))) {
+        for (CallbackQueue callbacks : outboxes) {
+            if (callbacks != ofListeners && !callbacks.awaitCalls(Math.max(1, end - ticker.getAsLong()))) {
                 return false;
             }
         }
@@ -116,44 +116,44 @@ public final class ListenerCalls {
 
     /** Waits until the listeners have been told of all changes that were made before, or a while. */
     void awaitListeners(Duration timeout) {
-        Outbox outbox = ofListeners;
+        CallbackQueue callbacks = ofListeners;
         try {
-            boolean unused = outbox == null || outbox.awaitCalls(TimeUnit.NANOSECONDS.convert(timeout));
+            boolean unused = callbacks == null || callbacks.awaitCalls(TimeUnit.NANOSECONDS.convert(timeout));
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();
         }
     }
 
-    Outbox forListeners(Outbox.Merged rest) {
-        Outbox outbox = new Outbox(isKept, ticker, new ForListeners(), rest);
-        ofListeners = outbox;
-        outboxes.add(outbox);
-        return outbox;
+    CallbackQueue forListeners(CallbackQueue.Merged rest) {
+        CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForListeners(), rest);
+        ofListeners = callbacks;
+        outboxes.add(callbacks);
+        return callbacks;
     }
 
-    Outbox forSink() {
-        Outbox outbox = new Outbox(isKept, ticker, new ForSinks(), Outbox.Merged.NOTHING);
-        outboxes.add(0, outbox);
-        return outbox;
+    CallbackQueue forSink() {
+        CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForSinks(), CallbackQueue.Merged.NOTHING);
+        outboxes.add(0, callbacks);
+        return callbacks;
     }
 
-    void remove(Outbox outbox) {
-        outboxes.remove(outbox);
+    void remove(CallbackQueue callbacks) {
+        outboxes.remove(callbacks);
     }
 
     /** Those to which something was added since this was asked last. Callers hold the replica's lock. */
-    List<Outbox> news() {
-        List<Outbox> news = List.of();
-        for (Outbox outbox : outboxes) {
-            if (outbox.takeNews()) {
+    List<CallbackQueue> news() {
+        List<CallbackQueue> news = List.of();
+        for (CallbackQueue callbacks : outboxes) {
+            if (callbacks.takeNews()) {
                 news = news.isEmpty() ? new ArrayList<>() : news;
-                news.add(outbox);
+                news.add(callbacks);
             }
         }
         return news;
     }
 
-    private final class ForListeners implements Outbox.Callers {
+    private final class ForListeners implements CallbackQueue.Callers {
 
         @Override
         public @Nullable Consumer<Runnable> instead(boolean fromPeer) {
@@ -172,7 +172,7 @@ public final class ListenerCalls {
     }
 
     /* a push must not wait for listeners, nor the network for a sink */
-    private final class ForSinks implements Outbox.Callers {
+    private final class ForSinks implements CallbackQueue.Callers {
 
         @Override
         public @Nullable Consumer<Runnable> instead(boolean fromPeer) {

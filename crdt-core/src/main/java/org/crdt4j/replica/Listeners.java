@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
-import org.crdt4j.replica.objects.Counted;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.Retirements;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of single objects, and of all objects whose names begin alike. Guarded by the replica's lock; listeners are called through the outbox, without it. */
+/** The listeners of single objects, and of all objects whose names begin alike. Guarded by the replica's lock; listeners are called through the callback queue, without it. */
 final class Listeners {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
@@ -34,7 +34,7 @@ final class Listeners {
     private final ReplicaCounters counters;
     private final ListenerCalls calls;
     private final Backlog backlog;
-    private final Outbox outbox;
+    private final CallbackQueue callbacks;
     private final Map<String, Audience> byName = new HashMap<>();
     private final List<Prefixed> prefixed = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
@@ -57,12 +57,12 @@ final class Listeners {
         this.counters = counters;
         this.calls = calls;
         backlog = new Backlog(state);
-        outbox = calls.forListeners(new Rest());
+        callbacks = calls.forListeners(new Rest());
         state.visibility().beforeChanges(this::changing);
     }
 
     /* what is told when all single changes have been */
-    private final class Rest implements Outbox.Merged {
+    private final class Rest implements CallbackQueue.Merged {
 
         @Override
         public boolean isEmpty() {
@@ -80,7 +80,7 @@ final class Listeners {
 
     /* While there is a backlog, all changes go there: so they are told in order. */
     private void changing(ObjectEntry<?, ?, ?> entry) {
-        if (isAnyHeard() && (!backlog.isEmpty() || outbox.isFull()) && isHeard(entry)) {
+        if (isAnyHeard() && (!backlog.isEmpty() || callbacks.isFull()) && isHeard(entry)) {
             backlog.remember(entry);
         }
     }
@@ -117,7 +117,7 @@ final class Listeners {
     private void settle(ObjectEntry<?, ?, ?> entry) {
         Backlog.Difference difference = backlog.take(entry);
         if (difference != null) {
-            outbox.add(callsOf(difference));
+            callbacks.add(callsOf(difference));
         }
     }
 
@@ -217,7 +217,7 @@ final class Listeners {
     private void announce(ObjectEntry<?, ?, ?> entry, Object change) {
         boolean ownChange = local;
         if (backlog.takes(entry, ownChange)) {
-            outbox.noteMerged();
+            callbacks.noteMerged();
             return;
         }
         pending.add(() -> {
@@ -234,7 +234,7 @@ final class Listeners {
 
     /** Has code of the application called, later and without the lock. */
     void tell(Recipient<?> recipient, Runnable notice) {
-        outbox.add(call(recipient, notice));
+        callbacks.add(call(recipient, notice));
     }
 
     /** A call of code of the application, which never throws: whatever that code throws is counted and logged. */
@@ -250,8 +250,8 @@ final class Listeners {
                 // so
                 long failures;
                 synchronized (lock) {
-                    counters.add(Counted.LISTENER_FAILURES);
-                    failures = counters.get(Counted.LISTENER_FAILURES);
+                    counters.add(Metric.LISTENER_FAILURES);
+                    failures = counters.get(Metric.LISTENER_FAILURES);
                 }
                 if (Long.bitCount(failures) == 1) {
                     LOGGER.log(Level.WARNING, "a listener or push sink threw (" + failures + " times so far)", failure);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     private final ReplicaState state;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Listeners listeners;
     private final UnreadableObjects unreadable;
@@ -31,14 +31,14 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     LiveObjects(
             ReplicaState state,
-            Gate gate,
+            ReplicaLock replicaLock,
             Updates updates,
             Listeners listeners,
             UnreadableObjects unreadable,
             RightsRequests rights,
             BooleanSupplier checkpointIfDue) {
         this.state = state;
-        this.gate = gate;
+        this.replicaLock = replicaLock;
         this.updates = updates;
         this.listeners = listeners;
         this.unreadable = unreadable;
@@ -49,7 +49,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
-        if (gate.isInside()) {
+        if (replicaLock.isInside()) {
             return read(object, type, query);
         }
         ObjectEntry<?, ?, ?> entry = state.find(object).orElse(null);
@@ -65,7 +65,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
         Objects.requireNonNull(query, "query");
-        return gate.reading(() -> present(object, type).hold(query));
+        return replicaLock.reading(() -> present(object, type).hold(query));
     }
 
     /* within a transaction, what it has written so far */
@@ -96,7 +96,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators, boolean isShort) {
-        gate.telling(() -> {
+        replicaLock.telling(() -> {
             updates.update(entry(object, type), mutators, isShort);
             return checkpointIfDue.getAsBoolean();
         });
@@ -104,7 +104,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
-        gate.telling(() -> {
+        replicaLock.telling(() -> {
             updates.delete(entry(object, type));
             return checkpointIfDue.getAsBoolean();
         });
@@ -118,8 +118,8 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     /** The same; the names of the objects are checked first. */
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
-        gate.telling(() -> {
-            Transaction made = new Transaction(state, gate.lock, admission(""), this, names);
+        replicaLock.telling(() -> {
+            Transaction made = new Transaction(state, replicaLock.lock, admission(""), this, names);
             transaction = made;
             try {
                 updates.update(made, changes);
@@ -135,8 +135,8 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     /** Notes a type that is used here, and reads what could not be read without it. */
     void know(CrdtType<?, ?, ?> type) {
-        if (isNewTo(type) && gate.isOpen()) {
-            gate.telling(this::readAll);
+        if (isNewTo(type) && replicaLock.isOpen()) {
+            replicaLock.telling(this::readAll);
         }
     }
 
@@ -153,7 +153,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     /** A new transaction. */
     Transaction begin() {
-        return new Transaction(state, gate.lock, admission(""), this, name -> {});
+        return new Transaction(state, replicaLock.lock, admission(""), this, name -> {});
     }
 
     @Override
@@ -162,15 +162,15 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             CrdtType<T, D, C> type,
             @Nullable Consumer<Object> first,
             Consumer<ObjectChange<Object>> listener) {
-        return gate.telling(() -> listeners.add(entry(object, type), first, listener));
+        return replicaLock.telling(() -> listeners.add(entry(object, type), first, listener));
     }
 
     /** Goes on with a listener of a replica in whose place this one is: first it is told what is different here. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
         Backlog.Differences told =
-                before.gate.reading(() -> new Backlog(before.state).differences(before.entry(object, type)));
-        return gate.telling(() -> listeners.goOn(entry(object, type), told, listener));
+                before.replicaLock.reading(() -> new Backlog(before.state).differences(before.entry(object, type)));
+        return replicaLock.telling(() -> listeners.goOn(entry(object, type), told, listener));
     }
 
     @Override

@@ -17,7 +17,7 @@ final class Reception {
 
     private final ReplicaState state;
     private final Synchronizer synchronizer;
-    private final Departures departures;
+    private final RetirementCoordinator retirement;
     private final RightsRequests rights;
     private final Replies replies;
     private final Journal journal;
@@ -28,7 +28,7 @@ final class Reception {
     Reception(
             ReplicaState state,
             Synchronizer synchronizer,
-            Departures departures,
+            RetirementCoordinator retirement,
             RightsRequests rights,
             Replies replies,
             Journal journal,
@@ -37,7 +37,7 @@ final class Reception {
             ReplicaCounters counters) {
         this.state = state;
         this.synchronizer = synchronizer;
-        this.departures = departures;
+        this.retirement = retirement;
         this.rights = rights;
         this.replies = replies;
         this.journal = journal;
@@ -84,10 +84,10 @@ final class Reception {
 
     private Reaction receiveNow(Incoming message) {
         Message decoded = message.message(state);
-        Response response = departures.receiving(() -> synchronizer.receive(
+        Response response = retirement.receiving(() -> synchronizer.receive(
                 decoded,
                 applied -> journal.append(() -> applied == decoded ? message.bytes() : replies.encode(applied))));
-        departures.succession().look();
+        retirement.succession().look();
         rights.look();
         listeners.flush();
         waiters.wake();

@@ -27,8 +27,8 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.journal.JournalStorage;
 import org.crdt4j.replica.journal.Recovery;
-import org.crdt4j.replica.objects.Counted;
 import org.crdt4j.replica.objects.KnownTypes;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ObjectNames;
 import org.crdt4j.replica.objects.ReplicaCounters;
@@ -62,18 +62,18 @@ import org.crdt4j.replica.protocol.UnreadableObjects;
 public final class Replica implements ReplicaObjects, ReplicaExchange, AutoCloseable {
 
     /* One lock guards state, counters and pending; only readers of single objects do without it, see Visibility. What has to be told to
-     * others goes through the outbox, after the lock is released. An event is stored before it is in the outbox, and the storage is forced,
-     * without the lock, before the outbox or any message tells of the event. */
+     * others goes through the callback queue, after the lock is released. An event is stored before it is in the callback queue, and the storage is forced,
+     * without the lock, before the callback queue or any message tells of the event. */
 
     private final String name;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final Object lock;
     private final ReplicaCounters counters = new ReplicaCounters();
     private final KnownTypes types;
     private final ReplicaState state;
     private final Listeners listeners;
     private final Updates updates;
-    private final Departures departures;
+    private final RetirementCoordinator retirement;
     final LiveObjects objects;
     private final Replies replies;
     private final Synchronizer synchronizer;
@@ -89,8 +89,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         name = builder.name;
         JournalStorage storage = new ApplicationStorage(builder.storage);
         journal = new Journal(storage);
-        gate = new Gate(name, journal, builder.listenerCalls(journal::isForced));
-        lock = gate.lock;
+        replicaLock = new ReplicaLock(name, journal, builder.listenerCalls(journal::isForced));
+        lock = replicaLock.lock;
         time = builder.time;
         retentionMillis = builder.retention.toMillis();
         HybridClock clock = new HybridClock(builder.time, builder.maxSkew, HybridTimestamp.ZERO);
@@ -102,26 +102,27 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 clock,
                 builder.ticker,
                 builder.rules,
-                builder.portions,
+                builder.batchLimits,
                 builder.clusterSecret,
                 this::observe);
-        waiters = new Waiters(state, gate);
-        listeners = new Listeners(state, lock, counters, gate.calls);
-        replies = new Replies(state, lock, gate::checkReady, journal::force);
-        updates = new Updates(state, gate, replies, journal, counters, listeners);
-        departures = new Departures(state, gate, waiters, updates, journal, counters, time, builder.identities);
+        waiters = new Waiters(state, replicaLock);
+        listeners = new Listeners(state, lock, counters, replicaLock.calls);
+        replies = new Replies(state, lock, replicaLock::checkReady, journal::force);
+        updates = new Updates(state, replicaLock, replies, journal, counters, listeners);
+        retirement = new RetirementCoordinator(
+                state, replicaLock, waiters, updates, journal, counters, time, builder.identities);
         UnreadableObjects unreadable = new UnreadableObjects(name, state, types);
-        RightsRequests rights = new RightsRequests(state, gate, updates, time);
-        objects = new LiveObjects(state, gate, updates, listeners, unreadable, rights, this::checkpointIfDue);
+        RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
+        objects = new LiveObjects(state, replicaLock, updates, listeners, unreadable, rights, this::checkpointIfDue);
         lateWrites = new LateWrites(name, state, updates, objects::begin);
-        reconciliation = new Reconciliation(
-                state, counters, replies, updates, types::find, objects::begin, new Sinks<>(gate.calls, listeners));
+        Sinks<Divergence> alarms = new Sinks<>(replicaLock.calls, listeners);
+        reconciliation = new Reconciliation(state, counters, replies, updates, types::find, objects::begin, alarms);
         synchronizer = new Synchronizer(state, counters, replies, unreadable, reconciliation);
         reception =
-                new Reception(state, synchronizer, departures, rights, replies, journal, listeners, waiters, counters);
+                new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters, counters);
         ReplicaId before = new Recovery(state, synchronizer, unreadable).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
-        departures.opened(isGone ? before : null);
+        retirement.opened(isGone ? before : null);
     }
 
     /**
@@ -246,11 +247,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the message
      */
     public byte[] digest() {
-        return gate.telling(
+        return replicaLock.telling(
                 () -> {
                     lateWrites.look();
-                    counters.add(Counted.COLLECTED, state.collect(time.millis(), retentionMillis));
-                    departures.followUp();
+                    counters.add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
+                    retirement.followUp();
                     return replies.opening();
                 },
                 true);
@@ -264,20 +265,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @throws CrdtException if the message is refused; nothing was changed
      */
     public Reaction receive(byte[] message) {
-        Incoming opened = Incoming.of(message, state, gate);
-        return gate.telling(() -> reception.receive(opened), true);
+        Incoming opened = Incoming.of(message, state, replicaLock);
+        return replicaLock.telling(() -> reception.receive(opened), true);
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
-        List<Incoming> opened = Incoming.all(messages, state, gate);
-        return gate.telling(() -> reception.receiveAll(opened), true);
+        List<Incoming> opened = Incoming.all(messages, state, replicaLock);
+        return replicaLock.telling(() -> reception.receiveAll(opened), true);
     }
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
         List<byte[]> messages = new ArrayList<>();
-        return gate.telling(() -> {
+        return replicaLock.telling(() -> {
             whole(seen).forEachRemaining(messages::add);
             return messages;
         });
@@ -285,7 +286,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return gate.telling(() -> whole(seen));
+        return replicaLock.telling(() -> whole(seen));
     }
 
     private Iterator<byte[]> whole(VersionVector seen) {
@@ -304,7 +305,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Subscription onLocalEvent(Consumer<? super LocalEvent> sink) {
         Objects.requireNonNull(sink, "sink");
         synchronized (lock) {
-            gate.checkReady();
+            replicaLock.checkReady();
             return updates.addSink(sink);
         }
     }
@@ -324,7 +325,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return ends it
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
-        return gate.telling(() -> listeners.add(prefix, null, listener));
+        return replicaLock.telling(() -> listeners.add(prefix, null, listener));
     }
 
     /**
@@ -338,7 +339,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Subscription onChange(
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(first, "first");
-        return gate.telling(() -> listeners.add(prefix, first, listener));
+        return replicaLock.telling(() -> listeners.add(prefix, first, listener));
     }
 
     @Override
@@ -367,7 +368,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     boolean advanceCheckpoint() {
         journal.workAll();
         synchronized (lock) {
-            gate.checkReady();
+            replicaLock.checkReady();
             return journal.advance(state);
         }
     }
@@ -391,7 +392,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public boolean compact(Collection<VersionVector> versions) {
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
         synchronized (lock) {
-            gate.checkReady();
+            replicaLock.checkReady();
             return Compaction.run(state, versions);
         }
     }
@@ -408,15 +409,15 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void retire(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        gate.telling(() -> {
-            departures.retire(gone);
+        replicaLock.telling(() -> {
+            retirement.retire(gone);
             return checkpointIfDue();
         });
     }
 
     /** {@return how its identity goes on in another replica when this one ends, if it has no storage} */
     public Succession succession() {
-        return departures.succession();
+        return retirement.succession();
     }
 
     /** {@return what this replica has counted until now} */
@@ -437,7 +438,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return which threads call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
-        return gate.calls;
+        return replicaLock.calls;
     }
 
     /**
@@ -470,14 +471,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
-        return gate.reading(
+        return replicaLock.reading(
                 () -> state.find(name).filter(ObjectEntry::isUsed).map(entry -> Explanation.of(entry, state)));
     }
 
     /** Closes the storage. Handles can still be read. Closing twice does no harm. */
     @Override
     public void close() {
-        gate.close(() -> {
+        replicaLock.close(() -> {
             waiters.wakeAll();
             journal.close();
         });

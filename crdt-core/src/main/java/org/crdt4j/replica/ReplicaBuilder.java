@@ -18,7 +18,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ public final class ReplicaBuilder {
     Duration retention = Duration.ofHours(1);
     long clusterSecret;
     SyncRules rules = new SyncRules();
-    Portions portions = Portions.STANDARD;
+    BatchLimits batchLimits = BatchLimits.STANDARD;
 
     ReplicaBuilder(String name) {
         this.name = Objects.requireNonNull(name, "name");
@@ -187,8 +187,8 @@ public final class ReplicaBuilder {
         return new ListenerCalls(isKept, ticker, ForkJoinPool.commonPool(), listenerExecutor);
     }
 
-    ReplicaBuilder portions(Portions newPortions) {
-        portions = newPortions;
+    ReplicaBuilder batchLimits(BatchLimits newLimits) {
+        batchLimits = newLimits;
         return this;
     }
 

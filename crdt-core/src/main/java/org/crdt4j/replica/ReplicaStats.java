@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.objects.Counted;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.Withheld;
+import org.crdt4j.replica.objects.UnencodableObjects;
 
 /**
  * What a replica has counted since it was opened.
@@ -77,25 +77,26 @@ public record ReplicaStats(
         }
         return new ReplicaStats(
                 state.objects().all().size(),
-                counters.get(Counted.LOCAL_EVENTS),
-                counters.get(Counted.PUSHES_APPLIED),
-                counters.get(Counted.HOLES),
-                counters.get(Counted.ROWS_JOINED),
-                counters.get(Counted.ANSWERS_COMPLETED),
-                counters.get(Counted.SCANS_COMPLETED),
-                counters.get(Counted.DIVERGENCES),
-                counters.get(Counted.COLLECTED),
+                counters.get(Metric.LOCAL_EVENTS),
+                counters.get(Metric.PUSHES_APPLIED),
+                counters.get(Metric.HOLES),
+                counters.get(Metric.ROWS_JOINED),
+                counters.get(Metric.ANSWERS_COMPLETED),
+                counters.get(Metric.SCANS_COMPLETED),
+                counters.get(Metric.DIVERGENCES),
+                counters.get(Metric.COLLECTED),
                 refused(counters, state.withheld(), hasStorageFailed),
-                counters.get(Counted.LISTENER_FAILURES),
+                counters.get(Metric.LISTENER_FAILURES),
                 pending,
                 missing,
                 waiting,
                 state.atomicEvents().all().size(),
-                counters.get(Counted.IDENTITIES),
+                counters.get(Metric.IDENTITIES),
                 counters.behind(state.version()));
     }
 
-    private static Map<String, Long> refused(ReplicaCounters counters, Withheld withheld, boolean hasStorageFailed) {
+    private static Map<String, Long> refused(
+            ReplicaCounters counters, UnencodableObjects withheld, boolean hasStorageFailed) {
         Map<String, Long> all = new TreeMap<>(counters.refused());
         withheld.failures().forEach((failure, count) -> all.merge(failure, count, Long::sum));
         if (hasStorageFailed) {

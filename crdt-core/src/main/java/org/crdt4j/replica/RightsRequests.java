@@ -45,7 +45,7 @@ final class RightsRequests {
     private static final int FEWEST_ROUNDS = 4;
 
     private final ReplicaState state;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final Updates updates;
     private final InstantSource time;
     private final List<Waiter> waiting = new ArrayList<>();
@@ -53,9 +53,9 @@ final class RightsRequests {
     /* at which clock of the set all requests were answered */
     private VersionVector readAt = VersionVector.empty();
 
-    RightsRequests(ReplicaState state, Gate gate, Updates updates, InstantSource time) {
+    RightsRequests(ReplicaState state, ReplicaLock replicaLock, Updates updates, InstantSource time) {
         this.state = state;
-        this.gate = gate;
+        this.replicaLock = replicaLock;
         this.updates = updates;
         this.time = time;
     }
@@ -101,19 +101,19 @@ final class RightsRequests {
         Set<ReplicaId> silent = new HashSet<>();
         while (true) {
             long patience = Math.min(round, left);
-            Optional<Waiter> asked = gate.telling(() -> ask(counter, amount, patience, silent));
+            Optional<Waiter> asked = replicaLock.telling(() -> ask(counter, amount, patience, silent));
             if (asked.isEmpty()) {
-                return gate.reading(() -> own(counter).compareTo(amount) >= 0);
+                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
             }
             boolean enough;
             try {
                 enough = asked.get().enough.await(patience, TimeUnit.NANOSECONDS);
             } finally {
-                gate.telling(() -> withdraw(asked.get(), silent));
+                replicaLock.telling(() -> withdraw(asked.get(), silent));
             }
             left -= patience;
             if (enough || left <= 0) {
-                return gate.reading(() -> own(counter).compareTo(amount) >= 0);
+                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
             }
         }
     }

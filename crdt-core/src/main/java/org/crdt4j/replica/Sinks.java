@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 final class Sinks<T> {
 
-    private record Sink<T>(Recipient<T> recipient, Outbox outbox) {}
+    private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks) {}
 
     private final ListenerCalls calls;
     private final Listeners listeners;
@@ -31,7 +31,7 @@ final class Sinks<T> {
         return () -> {
             added.recipient.leave();
             sinks.remove(added);
-            calls.remove(added.outbox);
+            calls.remove(added.callbacks);
         };
     }
 
@@ -46,10 +46,10 @@ final class Sinks<T> {
         }
         T news = maker.get();
         for (Sink<T> sink : sinks) {
-            if (sink.outbox.isFull()) {
+            if (sink.callbacks.isFull()) {
                 calls.dropped.incrementAndGet();
             } else {
-                sink.outbox.add(listeners.call(sink.recipient, () -> sink.recipient.accept(news)));
+                sink.callbacks.add(listeners.call(sink.recipient, () -> sink.recipient.accept(news)));
             }
         }
     }

@@ -62,7 +62,7 @@ public final class Succession {
     private static final long ONE_WAIT_NANOS = 20_000_000;
 
     private final ReplicaState state;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final Waiters waiters;
     private final ReplicaCounters counters;
     private final Updates updates;
@@ -88,7 +88,7 @@ public final class Succession {
 
     Succession(
             ReplicaState state,
-            Gate gate,
+            ReplicaLock replicaLock,
             Waiters waiters,
             ReplicaCounters counters,
             Updates updates,
@@ -96,7 +96,7 @@ public final class Succession {
             Supplier<ReplicaId> identities,
             boolean takesPart) {
         this.state = state;
-        this.gate = gate;
+        this.replicaLock = replicaLock;
         this.waiters = waiters;
         this.counters = counters;
         this.updates = updates;
@@ -162,7 +162,7 @@ public final class Succession {
      */
     public boolean handOver(ReplicaId heir) {
         Objects.requireNonNull(heir, "heir");
-        return gate.telling(() -> {
+        return replicaLock.telling(() -> {
             List<Turn> turns = turns();
             boolean hasNothing = state.lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
             if (!takesPart || hasNothing || isMine(heir, turns)) {
@@ -197,7 +197,7 @@ public final class Succession {
      */
     public boolean passOn(ReplicaId newcomer) {
         Objects.requireNonNull(newcomer, "newcomer");
-        return gate.telling(() -> {
+        return replicaLock.telling(() -> {
             boolean given = passOnNow(newcomer);
             if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MOST_NEWCOMERS) {
                 newcomers.add(newcomer);
@@ -212,7 +212,7 @@ public final class Succession {
      * @param gone the other replica
      */
     public void forget(ReplicaId gone) {
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             newcomers.remove(Objects.requireNonNull(gone, "gone"));
         }
     }
@@ -287,7 +287,7 @@ public final class Succession {
             if (turn.waits()) {
                 updates.update(entry(), set -> putDown(set, turns));
             }
-            gate.lock.notifyAll();
+            replicaLock.lock.notifyAll();
         });
     }
 
@@ -302,7 +302,7 @@ public final class Succession {
      */
     public boolean resume(ReplicaId identity, int life) {
         Objects.requireNonNull(identity, "identity");
-        return gate.telling(() -> {
+        return replicaLock.telling(() -> {
             long last = state.received().contiguous(identity);
             if (!takesPart
                     || state.lastEvent() > 0
@@ -339,9 +339,9 @@ public final class Succession {
             return false;
         }
         long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.monotonicNanos() - start);
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             for (left = Math.min(left, LONGEST_WAIT_NANOS); left > 0 && isExpecting(); left -= ONE_WAIT_NANOS) {
-                TimeUnit.NANOSECONDS.timedWait(gate.lock, ONE_WAIT_NANOS);
+                TimeUnit.NANOSECONDS.timedWait(replicaLock.lock, ONE_WAIT_NANOS);
             }
         }
         return true;

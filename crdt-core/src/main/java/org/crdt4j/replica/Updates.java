@@ -16,8 +16,8 @@ import org.crdt4j.replica.journal.LargeUpdates;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.UnwrittenEvent;
 import org.crdt4j.replica.objects.Admission;
-import org.crdt4j.replica.objects.Counted;
 import org.crdt4j.replica.objects.DotlessEntry;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectContext;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
@@ -36,7 +36,7 @@ final class Updates {
     private static final int SHORT_CONTENT = 1 << 10;
 
     private final ReplicaState state;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final Replies replies;
     private final Journal journal;
     private final ReplicaCounters counters;
@@ -46,18 +46,18 @@ final class Updates {
 
     Updates(
             ReplicaState state,
-            Gate gate,
+            ReplicaLock replicaLock,
             Replies replies,
             Journal journal,
             ReplicaCounters counters,
             Listeners listeners) {
         this.state = state;
-        this.gate = gate;
+        this.replicaLock = replicaLock;
         this.replies = replies;
         this.journal = journal;
         this.counters = counters;
         this.listeners = listeners;
-        sinks = new Sinks<>(gate.calls, listeners);
+        sinks = new Sinks<>(replicaLock.calls, listeners);
         large = new LargeUpdates(state, journal);
     }
 
@@ -135,7 +135,7 @@ final class Updates {
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {
-        gate.setBusy(true);
+        replicaLock.setBusy(true);
         state.visibility().close(entry);
         state.setUpdating(true);
         listeners.changesAreLocal(true);
@@ -145,7 +145,7 @@ final class Updates {
         listeners.changesAreLocal(false);
         state.visibility().publish();
         state.setUpdating(false);
-        gate.setBusy(false);
+        replicaLock.setBusy(false);
     }
 
     /** How things were before an update of one object. */
@@ -197,7 +197,7 @@ final class Updates {
                         delta,
                         state.codec().plain()));
         state.recordLocal(entry, delta, step.eventBefore, step.clockBefore);
-        counters.add(Counted.LOCAL_EVENTS);
+        counters.add(Metric.LOCAL_EVENTS);
         listeners.flush();
         return true;
     }
@@ -234,7 +234,7 @@ final class Updates {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
         large.keep(step.entry, delta, step.clockBefore);
-        counters.add(Counted.LOCAL_EVENTS);
+        counters.add(Metric.LOCAL_EVENTS);
         tell(step.eventBefore + 1, () -> replies.digest(false), false);
     }
 
@@ -299,7 +299,7 @@ final class Updates {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
         journal.append(push::message);
-        counters.add(Counted.LOCAL_EVENTS);
+        counters.add(Metric.LOCAL_EVENTS);
     }
 
     private void tell(long first, Supplier<byte[]> message, boolean isWhole) {
@@ -320,7 +320,7 @@ final class Updates {
     void update(Transaction transaction, Consumer<? super Transaction> changes) {
         long eventBefore = state.lastEvent();
         boolean made = false;
-        gate.setBusy(true);
+        replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
         try {
             changes.accept(transaction);
@@ -329,7 +329,7 @@ final class Updates {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push::message);
                 made = true;
-                counters.add(Counted.LOCAL_EVENTS);
+                counters.add(Metric.LOCAL_EVENTS);
                 complete(parts, push.event);
                 state.visibility().publish();
                 announce(push);
@@ -341,7 +341,7 @@ final class Updates {
             state.visibility().publish();
             transaction.end();
             listeners.changesAreLocal(false);
-            gate.setBusy(false);
+            replicaLock.setBusy(false);
         }
     }
 

@@ -17,19 +17,19 @@ final class Waiters {
     private record Waiter(VersionVector wanted, Runnable over) {}
 
     private final ReplicaState state;
-    private final Gate gate;
+    private final ReplicaLock replicaLock;
     private final List<Waiter> waiting = new ArrayList<>();
 
-    Waiters(ReplicaState state, Gate gate) {
+    Waiters(ReplicaState state, ReplicaLock replicaLock) {
         this.state = state;
-        this.gate = gate;
+        this.replicaLock = replicaLock;
     }
 
     /** Waits until a version is covered; returns whether it was in time. To be called without the lock. */
     boolean await(VersionVector wanted, Duration timeout) throws InterruptedException {
         var latch = new CountDownLatch(1);
         var waiter = new Waiter(wanted, latch::countDown);
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             if (hasSeen(wanted)) {
                 return true;
             }
@@ -41,7 +41,7 @@ final class Waiters {
         } finally {
             remove(waiter);
         }
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             return over && hasSeen(wanted);
         }
     }
@@ -50,7 +50,7 @@ final class Waiters {
     CompletableFuture<Boolean> awaitAsync(VersionVector wanted, Duration timeout) {
         var over = new CompletableFuture<Boolean>();
         var waiter = new Waiter(wanted, () -> over.complete(true));
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             if (hasSeen(wanted)) {
                 return CompletableFuture.completedFuture(true);
             }
@@ -60,7 +60,7 @@ final class Waiters {
         CompletableFuture<Boolean> seen = over.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
                 .thenApplyAsync(inTime -> {
                     remove(waiter);
-                    synchronized (gate.lock) {
+                    synchronized (replicaLock.lock) {
                         return inTime && hasSeen(wanted);
                     }
                 });
@@ -74,7 +74,7 @@ final class Waiters {
     }
 
     private void remove(Waiter waiter) {
-        synchronized (gate.lock) {
+        synchronized (replicaLock.lock) {
             waiting.removeIf(each -> each == waiter);
         }
     }
@@ -83,7 +83,7 @@ final class Waiters {
         if (state.version().covers(wanted)) {
             return true;
         }
-        gate.checkReady();
+        replicaLock.checkReady();
         return false;
     }
 

@@ -73,7 +73,7 @@ class ExpiringMapLeasesTest {
         }
     }
 
-    private record Parcel(Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta, List<Write> writes) {}
+    private record Packet(Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta, List<Write> writes) {}
 
     private static final class Site {
 
@@ -96,10 +96,10 @@ class ExpiringMapLeasesTest {
             return (Map<String, String>) value;
         }
 
-        Parcel written(String key, Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta) {
+        Packet written(String key, Causal<DotMap<String, DotFun<Stamped<Leased<String>>>>> delta) {
             DotFun<Stamped<Leased<String>>> writes = delta.store().get(key);
             if (delta.isBottom() || writes == null) {
-                return new Parcel(delta, List.of());
+                return new Packet(delta, List.of());
             }
             Leased<String> leased = writes.value(0).value();
             Write write = new Write(
@@ -109,13 +109,13 @@ class ExpiringMapLeasesTest {
                     Optional.ofNullable(leased).map(Leased::value),
                     leased == null ? 0 : TimeUnit.MILLISECONDS.toNanos(leased.leaseMillis()),
                     nanos);
-            Parcel parcel = new Parcel(delta, List.of(write));
-            hear(parcel);
-            return parcel;
+            Packet packet = new Packet(delta, List.of(write));
+            hear(packet);
+            return packet;
         }
 
-        void hear(Parcel parcel) {
-            for (Write write : parcel.writes) {
+        void hear(Packet packet) {
+            for (Write write : packet.writes) {
                 Heard last = heard.get(write.key);
                 boolean isNews = last == null || write.isNewerThan(last.write);
                 if (!isNews) {
@@ -159,10 +159,10 @@ class ExpiringMapLeasesTest {
         for (int index = 0; index < 3; index++) {
             sites.add(new Site(index + 1, rule, random));
         }
-        List<Parcel> parcels = new ArrayList<>();
+        List<Packet> packets = new ArrayList<>();
         for (int step = 0; step < 60; step++) {
             Site site = sites.get(random.nextInt(3));
-            act(site, sites, parcels, random);
+            act(site, sites, packets, random);
             site.map.checkInvariants();
             if (!site.map.value().equals(site.mirror)) {
                 return "step " + step + ": shown " + site.map.value() + ", reported " + site.mirror;
@@ -175,25 +175,25 @@ class ExpiringMapLeasesTest {
         return null;
     }
 
-    private static void act(Site site, List<Site> sites, List<Parcel> parcels, Random random) {
+    private static void act(Site site, List<Site> sites, List<Packet> packets, Random random) {
         String key = KEYS.get(random.nextInt(KEYS.size()));
         switch (random.nextInt(9)) {
             case 0, 1 ->
-                parcels.add(site.written(
+                packets.add(site.written(
                         key, site.map.put(key, "v" + random.nextInt(9), Duration.ofMillis(1 + random.nextInt(9)))));
-            case 2 -> parcels.add(site.written(key, site.map.renew(key)));
-            case 3 -> parcels.add(site.written(key, site.map.remove(key)));
+            case 2 -> packets.add(site.written(key, site.map.renew(key)));
+            case 3 -> packets.add(site.written(key, site.map.remove(key)));
             case 4, 5 -> {
-                if (!parcels.isEmpty()) {
-                    Parcel parcel = parcels.get(random.nextInt(parcels.size()));
-                    site.map.join(parcel.delta);
-                    site.hear(parcel);
+                if (!packets.isEmpty()) {
+                    Packet packet = packets.get(random.nextInt(packets.size()));
+                    site.map.join(packet.delta);
+                    site.hear(packet);
                 }
             }
             case 6 -> {
                 Site other = sites.get(random.nextInt(3));
                 site.map.join(other.map.state());
-                site.hear(new Parcel(other.map.state(), other.newest()));
+                site.hear(new Packet(other.map.state(), other.newest()));
             }
             case 7 -> site.nanos += TimeUnit.MICROSECONDS.toNanos(random.nextInt(6_000));
             default -> site.expire();

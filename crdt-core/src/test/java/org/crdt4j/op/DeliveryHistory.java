@@ -37,7 +37,7 @@ final class DeliveryHistory {
             }
             ReplicaId id = author(author);
             Dot dot = new Dot(id, view.get(id) + 1);
-            history.add(dot, news(view, atLastSend.get(author), id), index);
+            history.add(dot, frontier(view, atLastSend.get(author), id), index);
             view = view.with(id, dot.counter());
             history.pasts.add(view);
             seen.set(author, view);
@@ -50,14 +50,14 @@ final class DeliveryHistory {
         return ReplicaId.of(author + 1);
     }
 
-    private static VersionVector news(VersionVector view, VersionVector before, ReplicaId author) {
-        List<VersionVector> news = new ArrayList<>(List.of(VersionVector.empty()));
+    private static VersionVector frontier(VersionVector view, VersionVector before, ReplicaId author) {
+        List<VersionVector> frontier = new ArrayList<>(List.of(VersionVector.empty()));
         view.forEach((origin, counter) -> {
             if (!origin.equals(author) && counter > before.get(origin)) {
-                news.set(0, news.get(0).with(origin, counter));
+                frontier.set(0, frontier.get(0).with(origin, counter));
             }
         });
-        return news.get(0);
+        return frontier.get(0);
     }
 
     private void add(Dot dot, VersionVector dependencies, int index) {

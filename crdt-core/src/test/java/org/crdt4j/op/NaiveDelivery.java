@@ -41,7 +41,7 @@ final class NaiveDelivery implements DeliverySubject {
     private final Set<Mistake> mistakes;
     private final Limits limits;
     private final Map<ReplicaId, Long> delivered = new HashMap<>();
-    private final Map<ReplicaId, Long> news = new HashMap<>();
+    private final Map<ReplicaId, Long> frontier = new HashMap<>();
     private final List<Saved.Pending<String>> pending = new ArrayList<>();
     private final List<Dot> stuck = new ArrayList<>();
     private long bytesNotGivenBack;
@@ -132,7 +132,7 @@ final class NaiveDelivery implements DeliverySubject {
     void deliver(Tagged<String> operation) {
         remove(operation, Mistake.BYTES_NOT_GIVEN_BACK);
         raise(operation.dot().replica(), operation.dot().counter());
-        news.put(operation.dot().replica(), operation.dot().counter());
+        frontier.put(operation.dot().replica(), operation.dot().counter());
     }
 
     private void remove(Tagged<String> operation, Mistake leak) {
@@ -160,7 +160,7 @@ final class NaiveDelivery implements DeliverySubject {
                 grown[0] = true;
                 raise(origin, counter);
                 if (!makes(Mistake.ADVANCE_IS_NO_NEWS)) {
-                    news.put(origin, counter);
+                    frontier.put(origin, counter);
                 }
             }
         });
@@ -182,12 +182,12 @@ final class NaiveDelivery implements DeliverySubject {
 
     void tagged(Dot own) {
         raise(own.replica(), own.counter());
-        news.clear();
+        frontier.clear();
     }
 
     @Override
     public VersionVector dependencies() {
-        return VersionVector.copyOf(news);
+        return VersionVector.copyOf(frontier);
     }
 
     @Override

@@ -43,8 +43,8 @@ final class WindowTest {
     }
 
     /* returns no need, one, or two, the last of which is too large to be packed into one number */
-    private Needs<String> needs(long counter) {
-        Needs<String> needs = new Needs<>();
+    private MissingDependencies<String> needs(long counter) {
+        MissingDependencies<String> needs = new MissingDependencies<>();
         for (long need = 0; need < counter % 3; need++) {
             needs.add(
                     origins.register(origins.get(ReplicaId.of(100 + need))),

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,7 +30,7 @@ class CheckpointTest {
                 .id(ReplicaId.of(id))
                 .storage(storage)
                 .retention(Duration.ZERO)
-                .portions(new Portions(100, 2, 3))
+                .batchLimits(new BatchLimits(100, 2, 3))
                 .open();
     }
 

@@ -15,9 +15,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +35,7 @@ class DamagedStorageTest {
                 .id(EU)
                 .storage(from)
                 .time(TIME)
-                .portions(new Portions(1, 1, 1))
+                .batchLimits(new BatchLimits(1, 1, 1))
                 .open();
     }
 

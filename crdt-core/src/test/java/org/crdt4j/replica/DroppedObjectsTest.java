@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class DroppedObjectsTest {
 
-    private static final Portions ONE_NAME = new Portions(1, 1, 2);
+    private static final BatchLimits ONE_NAME = new BatchLimits(1, 1, 2);
 
     private final Replica eu = open(1, new InMemoryStorage());
     private final Replica us = open(2, new InMemoryStorage());
@@ -30,7 +30,7 @@ class DroppedObjectsTest {
                 .id(ReplicaId.of(id))
                 .storage(storage)
                 .retention(Duration.ZERO)
-                .portions(ONE_NAME)
+                .batchLimits(ONE_NAME)
                 .open();
     }
 

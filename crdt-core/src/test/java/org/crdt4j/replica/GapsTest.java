@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.junit.jupiter.api.Test;
 
 /** A peer that lacks a few events among many gets what it lacks, and not once more what it has. */
@@ -24,7 +24,7 @@ class GapsTest {
     private static Replica replica(long id) {
         return Replica.builder("replica" + id)
                 .id(ReplicaId.of(id))
-                .portions(Portions.STANDARD.withRecentEvents(10))
+                .batchLimits(BatchLimits.STANDARD.withRecentEvents(10))
                 .open();
     }
 

@@ -31,8 +31,8 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.replica.message.Dialect;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.SyncRules;
 import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LargeObjectsTest {
 
     private static final int SEEDS = Integer.getInteger("crdt4j.seeds", Scale.of(1));
-    private static final Portions TINY = new Portions(1, 1, 2).withParts(30, 2);
+    private static final BatchLimits TINY = new BatchLimits(1, 1, 2).withParts(30, 2);
 
     private static final Codec CODEC = TypeCase.codec();
     private static final List<TypeCase<?, ?>> TYPES = EveryType.cases().toList();
@@ -164,7 +164,7 @@ class LargeObjectsTest {
     private static ReplicaBuilder builder(long id) {
         ReplicaBuilder builder = Replica.builder("replica" + id)
                 .id(ReplicaId.of(id))
-                .portions(TINY)
+                .batchLimits(TINY)
                 .time(InstantSource.fixed(Instant.parse("2026-01-01T00:00:01Z")))
                 .ticker(() -> 0)
                 .codec(CODEC);
@@ -247,8 +247,8 @@ class LargeObjectsTest {
     void peerOfTheFirstRelease_getsWhatItCanRead_andIsNotToldThatItHasTheRest() {
         SyncRules first = new SyncRules() {
             @Override
-            public long dialect() {
-                return Dialect.FIRST;
+            public long protocolLevel() {
+                return ProtocolLevel.FIRST;
             }
         };
         Codec codec =

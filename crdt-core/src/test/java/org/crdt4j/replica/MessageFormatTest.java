@@ -28,11 +28,11 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.message.Portions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,7 +55,7 @@ class MessageFormatTest {
     private static final Message.Range WHOLE = new Message.Range(ANSWER, "", "", VERSION);
     private static final Message.Range PART = new Message.Range(ANSWER, "a", "b", VersionVector.empty());
 
-    private static final Message.Links LINKS = new Message.Links(
+    private static final Message.AtomicGroups LINKS = new Message.AtomicGroups(
             VERSION,
             List.of(
                     new AtomicEvents.Event(EU, 1, List.of("a", "b")),
@@ -102,7 +102,7 @@ class MessageFormatTest {
                         Long.MAX_VALUE,
                         List.of(new Message.Part(999, 1_000, BARE), new Message.Part(7, Long.MAX_VALUE, ROW))),
                 new Message.Rows(ANSWER, 0, VERSION, List.of(ROW, BARE), LINKS),
-                new Message.Rows(ANSWER, 0, VERSION, List.of(), new Message.Links(FLOOR, List.of())),
+                new Message.Rows(ANSWER, 0, VERSION, List.of(), new Message.AtomicGroups(FLOOR, List.of())),
                 new Message.RangeRows(PART, FLOOR, VERSION, List.of(BARE, ROW), LINKS),
                 new Message.RangeDigest(WHOLE, FLOOR, new Fingerprint(-1, 1)),
                 new Message.RangePull(PART),
@@ -462,7 +462,7 @@ class MessageFormatTest {
         messages.add(Talk.encode(new Message.Check(Fingerprint.ZERO)));
         messages.add(Talk.encode(new Message.Again(ANSWER, List.of(0, 1))));
         Replica large = Replica.builder("large")
-                .portions(Portions.STANDARD.withParts(1, 1))
+                .batchLimits(BatchLimits.STANDARD.withParts(1, 1))
                 .open();
         large.set("tags").addAll(List.of("v", "w"));
         messages.addAll(large.deltasSince(VersionVector.empty()));

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.crdt4j.replica.objects.EarlyEvents;
 import org.crdt4j.replica.protocol.Replies;
 import org.crdt4j.set.AddWinsSet;
@@ -33,7 +33,7 @@ class ReplicaProtocolTest {
                 .id(ReplicaId.of(id))
                 .time(() -> Instant.ofEpochMilli(1_000))
                 .retention(Duration.ZERO)
-                .portions(new Portions(1, 1, 2));
+                .batchLimits(new BatchLimits(1, 1, 2));
     }
 
     private static void assertAgree(Replica... replicas) {
@@ -78,7 +78,7 @@ class ReplicaProtocolTest {
 
     @Test
     void versionOfManyReplicas_isToldOnlyToWhoHasAnother() {
-        for (int id = 10; id <= 10 + Portions.STANDARD.toldOrigins(); id++) {
+        for (int id = 10; id <= 10 + BatchLimits.STANDARD.toldOrigins(); id++) {
             Replica writer = replica(id).open();
             us.receive(Talk.push(
                     writer, replica -> replica.set("tags").add(replica.id().toString())));
@@ -132,7 +132,7 @@ class ReplicaProtocolTest {
 
     @Test
     void eventsThatAreNotKeptAnyMore_comeAsRows() {
-        for (int event = 0; event < Portions.STANDARD.recentEvents() + 1; event++) {
+        for (int event = 0; event < BatchLimits.STANDARD.recentEvents() + 1; event++) {
             eu.counter("clicks").increment();
         }
         Talk.among(eu, us);

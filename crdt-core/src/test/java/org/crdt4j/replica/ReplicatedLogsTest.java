@@ -18,7 +18,7 @@ import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.house.Scale;
 import org.crdt4j.log.CausalLog;
 import org.crdt4j.log.LogStore;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,7 +43,7 @@ class ReplicatedLogsTest {
                 .id(ReplicaId.of(site + 1))
                 .storage(storages.get(site))
                 .time(() -> Instant.ofEpochMilli(millis))
-                .portions(new Portions(64, 2, 3))
+                .batchLimits(new BatchLimits(64, 2, 3))
                 .open();
         replica.onPush(pushes::add);
         replicas.set(site, replica);

@@ -3,7 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.objects.SyncRules;
 
 /** All faults of a schedule in one place. */
@@ -17,12 +17,12 @@ record SimulatedPlan(
         boolean compacts,
         boolean crashes,
         boolean reusesIdentity,
-        Portions portions,
+        BatchLimits batchLimits,
         SyncRules rules) {
 
     static SimulatedPlan draw(RandomGenerator random, SyncRules rules, boolean reusesIdentity, boolean mixesVersions) {
         /* pieces of what cannot be read are not kept, so a replica that has some stored cannot go back */
-        int partBytes = mixesVersions ? Portions.STANDARD.partBytes() : 1;
+        int partBytes = mixesVersions ? BatchLimits.STANDARD.partBytes() : 1;
         int sites = 3 + random.nextInt(3);
         int steps = 150 + random.nextInt(250);
         return new SimulatedPlan(
@@ -35,20 +35,20 @@ record SimulatedPlan(
                 random.nextBoolean(),
                 random.nextInt(4) == 0,
                 reusesIdentity,
-                new Portions(
+                new BatchLimits(
                                 1 + random.nextInt(200),
                                 1 + random.nextInt(3),
                                 random.nextInt(5),
-                                Portions.STANDARD.listedRuns(),
+                                BatchLimits.STANDARD.listedRuns(),
                                 random.nextInt(5))
                         .withParts(partBytes + random.nextInt(60), partDots(random, mixesVersions))
-                        .withRecentEvents(
-                                List.of(0, 3, Portions.STANDARD.recentEvents()).get(steps % 3)),
+                        .withRecentEvents(List.of(0, 3, BatchLimits.STANDARD.recentEvents())
+                                .get(steps % 3)),
                 rules);
     }
 
     private static int partDots(RandomGenerator random, boolean mixesVersions) {
         int few = random.nextInt(3);
-        return mixesVersions ? Portions.STANDARD.partDots() : few;
+        return mixesVersions ? BatchLimits.STANDARD.partDots() : few;
     }
 }

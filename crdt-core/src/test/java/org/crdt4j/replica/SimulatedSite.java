@@ -107,7 +107,7 @@ final class SimulatedSite {
                 .storage(from)
                 .time(time)
                 .retention(Duration.ofMillis(plan.retentionMillis()))
-                .portions(plan.portions())
+                .batchLimits(plan.batchLimits())
                 .rules(rules())
                 .open();
         opened.onPush(pushes);

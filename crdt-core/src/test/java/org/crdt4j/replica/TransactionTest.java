@@ -17,8 +17,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
@@ -206,7 +206,8 @@ class TransactionTest {
 
     @Test
     void answer_bringsTogetherWhatWasChangedTogether() {
-        Replica small = replica("small", 3).portions(new Portions(1, 1, 128)).open();
+        Replica small =
+                replica("small", 3).batchLimits(new BatchLimits(1, 1, 128)).open();
         for (int other = 0; other < 10; other++) {
             small.set("other" + other).add("x");
         }
@@ -225,7 +226,8 @@ class TransactionTest {
 
     @Test
     void updateWhileAnAnswerIsOnItsWay_isSeenWholeOrNotAtAll() {
-        Replica small = replica("small", 3).portions(new Portions(1, 1, 128)).open();
+        Replica small =
+                replica("small", 3).batchLimits(new BatchLimits(1, 1, 128)).open();
         small.<String>set("orders").add("o-0");
         small.set("between").add("x");
         small.counter("stock").decrement();
@@ -248,14 +250,14 @@ class TransactionTest {
         first.close();
         Replica again = replica("again", 3)
                 .storage(storage)
-                .portions(new Portions(1, 1, 128))
+                .batchLimits(new BatchLimits(1, 1, 128))
                 .open();
         assertEquals(-1, again.counter("stock").value());
         again.checkpoint();
         again.close();
         Replica third = replica("third", 3)
                 .storage(storage)
-                .portions(new Portions(1, 1, 128))
+                .batchLimits(new BatchLimits(1, 1, 128))
                 .open();
         Message.Rows rows = assertInstanceOf(
                 Message.Rows.class, Talk.decode(Talk.answer(third, us).get(0)));

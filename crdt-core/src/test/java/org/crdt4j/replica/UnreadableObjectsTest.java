@@ -15,7 +15,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.register.Stages;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 class UnreadableObjectsTest {
@@ -176,7 +176,7 @@ class UnreadableObjectsTest {
                 })
                 .forEach(old::receive);
         long events = old.explain("last order").orElseThrow().bytes();
-        assertTrue(events > Portions.STANDARD.rowBytes(), () -> events + " bytes are too few for this test");
+        assertTrue(events > BatchLimits.STANDARD.rowBytes(), () -> events + " bytes are too few for this test");
         Talk.deliver(writer, old, writer.digest());
         long state = old.explain("last order").orElseThrow().bytes();
         assertTrue(state * 100 < events, () -> state + " of " + events + " bytes are left");
@@ -186,8 +186,9 @@ class UnreadableObjectsTest {
     void largeObjectOfAnUnknownClass_isKeptAsRows_andAppearsWithTheClass() {
         record Tag(int number) {}
         Codec codec = Codec.builder().register(Tag.class, 100).build();
-        Portions small = Portions.STANDARD.withParts(100, 10);
-        Replica writer = Replica.builder("writer").codec(codec).portions(small).open();
+        BatchLimits small = BatchLimits.STANDARD.withParts(100, 10);
+        Replica writer =
+                Replica.builder("writer").codec(codec).batchLimits(small).open();
         for (int number = 0; number < 500; number++) {
             writer.set("tags").add(new Tag(number));
         }

@@ -14,9 +14,9 @@ public final class Event<O> {
     private final O operation;
     private final List<Dot> dots;
     private final HybridTimestamp time;
-    private final Sight past;
+    private final VisibleEvents past;
 
-    Event(int index, ReplicaId origin, O operation, List<Dot> dots, HybridTimestamp time, Sight past) {
+    Event(int index, ReplicaId origin, O operation, List<Dot> dots, HybridTimestamp time, VisibleEvents past) {
         this.index = index;
         this.origin = origin;
         this.operation = operation;
@@ -80,7 +80,7 @@ public final class Event<O> {
         return past.visible().get(other.index);
     }
 
-    Sight past() {
+    VisibleEvents past() {
         return past;
     }
 

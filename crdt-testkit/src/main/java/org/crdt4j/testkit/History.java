@@ -19,20 +19,20 @@ import java.util.stream.Stream;
 public final class History<O> {
 
     private final List<Event<O>> all;
-    private final Sight sight;
+    private final VisibleEvents sight;
     private final boolean wholeOnly;
 
-    History(List<Event<O>> all, Sight sight) {
+    History(List<Event<O>> all, VisibleEvents sight) {
         this(all, sight, false);
     }
 
-    private History(List<Event<O>> all, Sight sight, boolean wholeOnly) {
+    private History(List<Event<O>> all, VisibleEvents sight, boolean wholeOnly) {
         this.all = all;
         this.sight = sight;
         this.wholeOnly = wholeOnly;
     }
 
-    private BitSet seenIn(Sight view) {
+    private BitSet seenIn(VisibleEvents view) {
         return wholeOnly ? view.whole() : view.visible();
     }
 
@@ -123,15 +123,15 @@ public final class History<O> {
     public History<O> inEffect() {
         List<Event<O>> events = new ArrayList<>();
         for (Event<O> event : all) {
-            Sight past = inEffect(event.past(), events);
+            VisibleEvents past = inEffect(event.past(), events);
             events.add(new Event<>(event.index(), event.origin(), event.operation(), event.dots(), event.time(), past));
         }
         return new History<>(events, inEffect(sight, events), wholeOnly);
     }
 
     /* events come after all events that they have seen */
-    private static <O> Sight inEffect(Sight view, List<Event<O>> events) {
-        Sight sight = Sight.nothing();
+    private static <O> VisibleEvents inEffect(VisibleEvents view, List<Event<O>> events) {
+        VisibleEvents sight = VisibleEvents.nothing();
         view.visible().stream().forEach(index -> {
             BitSet lacking = (BitSet) events.get(index).past().visible().clone();
             lacking.andNot(sight.visible());
@@ -154,7 +154,7 @@ public final class History<O> {
         List<BitSet> images = new ArrayList<>();
         for (Event<O> event : all) {
             BitSet image = new BitSet();
-            Sight past = image(event.past(), images);
+            VisibleEvents past = image(event.past(), images);
             for (P part : parts.apply(event.operation())) {
                 int index = projected.size();
                 projected.add(new Event<>(index, event.origin(), part, event.dots(), event.time(), past));
@@ -166,8 +166,8 @@ public final class History<O> {
         return new History<>(projected, image(sight, images), wholeOnly);
     }
 
-    private static Sight image(Sight sight, List<BitSet> images) {
-        Sight image = Sight.nothing();
+    private static VisibleEvents image(VisibleEvents sight, List<BitSet> images) {
+        VisibleEvents image = VisibleEvents.nothing();
         sight.visible().stream().forEach(index -> image.visible().or(images.get(index)));
         sight.whole().stream().forEach(index -> image.whole().or(images.get(index)));
         return image;

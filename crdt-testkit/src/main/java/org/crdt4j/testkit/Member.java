@@ -33,7 +33,7 @@ public final class Member<T extends Crdt<D, C>, D extends Delta<D>, C> {
     private final int index;
     private final Surroundings surroundings;
     private final T object;
-    private final Sight sight = Sight.nothing();
+    private final VisibleEvents sight = VisibleEvents.nothing();
     private long wallMillis;
     private long passedMillis;
 
@@ -86,7 +86,7 @@ public final class Member<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return surroundings.context.vector();
     }
 
-    Sight sight() {
+    VisibleEvents sight() {
         return sight;
     }
 

@@ -27,15 +27,15 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     private static final int RARELY = 7;
 
     /** A delta in transit, and the events that it makes visible. */
-    private record Parcel<D>(
-            D delta, Sight brings, @Nullable Integer onlyFor) {}
+    private record Packet<D>(
+            D delta, VisibleEvents brings, @Nullable Integer onlyFor) {}
 
     private final Subject<T, D, C, O> subject;
     private final Schedule schedule;
     private final List<? extends Law<T, D, C, O>> laws;
     private final List<Member<T, D, C>> members = new ArrayList<>();
     private final List<Event<O>> events = new ArrayList<>();
-    private final Map<Integer, Parcel<D>> parcels = new HashMap<>();
+    private final Map<Integer, Packet<D>> packets = new HashMap<>();
     private final @Nullable List<String> transcript;
     private final boolean encoding;
     private final boolean probing;
@@ -110,7 +110,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     }
 
     void forEachParcel(BiConsumer<Integer, D> action) {
-        parcels.forEach((name, parcel) -> action.accept(name, parcel.delta()));
+        packets.forEach((name, packet) -> action.accept(name, packet.delta()));
     }
 
     /**
@@ -118,8 +118,8 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      *
      * @return the deltas in the order of their creation
      */
-    public List<D> parcels() {
-        return parcels.entrySet().stream()
+    public List<D> packets() {
+        return packets.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getValue().delta())
                 .toList();
@@ -156,10 +156,10 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             deliver(deliver);
         } else if (step instanceof Step.Capture capture) {
             Member<T, D, C> member = members.get(capture.replica());
-            note("state of " + member + " becomes parcel " + capture.parcel());
-            parcels.put(
-                    capture.parcel(),
-                    new Parcel<>(member.object().state(), member.sight().copy(), null));
+            note("state of " + member + " becomes parcel " + capture.packet());
+            packets.put(
+                    capture.packet(),
+                    new Packet<>(member.object().state(), member.sight().copy(), null));
         } else if (step instanceof Step.Exchange exchange) {
             exchange(exchange);
         } else if (step instanceof Step.Meet) {
@@ -177,7 +177,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         Member<T, D, C> member = members.get(act.replica());
         O operation = subject.draw(new SplittableRandom(act.seed()), member.object());
         D before = act.probed() ? member.object().state() : null;
-        note(member + " does " + operation + ", parcel " + act.parcel());
+        note(member + " does " + operation + ", parcel " + act.packet());
         member.takeDots();
         member.takeTime();
         D delta = subject.apply(member.object(), operation);
@@ -186,33 +186,33 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
                 new Event<>(index, member.id(), operation, member.takeDots(), member.takeTime(), member.sight());
         events.add(event);
         member.sight().add(index);
-        Sight brought = Sight.nothing();
+        VisibleEvents brought = VisibleEvents.nothing();
         brought.add(index);
         event.past().visible().stream()
                 .filter(earlier -> subject.carries(event, events.get(earlier)))
                 .forEach(brought.visible()::set);
-        parcels.put(act.parcel(), new Parcel<>(delta, brought, null));
+        packets.put(act.packet(), new Packet<>(delta, brought, null));
         laws.forEach(law -> law.acted(this, member, before, event, delta));
     }
 
     private void deliver(Step.Deliver deliver) {
         Member<T, D, C> member = members.get(deliver.to());
         D joined = null;
-        Sight brought = Sight.nothing();
-        for (int name : deliver.parcels()) {
-            Parcel<D> parcel = parcels.get(name);
-            if (parcel != null && (parcel.onlyFor() == null || parcel.onlyFor() == deliver.to())) {
-                joined = joined == null ? parcel.delta() : joined.join(parcel.delta());
-                brought.addAll(parcel.brings());
+        VisibleEvents brought = VisibleEvents.nothing();
+        for (int name : deliver.packets()) {
+            Packet<D> packet = packets.get(name);
+            if (packet != null && (packet.onlyFor() == null || packet.onlyFor() == deliver.to())) {
+                joined = joined == null ? packet.delta() : joined.join(packet.delta());
+                brought.addAll(packet.brings());
             }
         }
         if (joined != null) {
-            note(member + " gets " + deliver.parcels());
+            note(member + " gets " + deliver.packets());
             join(member, joined, brought, deliver.probed());
         }
     }
 
-    private void join(Member<T, D, C> member, D delta, Sight brought, boolean probed) {
+    private void join(Member<T, D, C> member, D delta, VisibleEvents brought, boolean probed) {
         D before = probed ? member.object().state() : null;
         boolean grew = member.object().join(encoding ? sent(delta) : delta);
         member.sight().addAll(brought);
@@ -231,10 +231,10 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         Member<T, D, C> from = members.get(exchange.from());
         Member<T, D, C> to = members.get(exchange.to());
         D delta = from.object().deltaSince(to.version());
-        Parcel<D> parcel = new Parcel<>(delta, from.sight().copy(), exchange.to());
-        parcels.put(exchange.parcel(), parcel);
-        note(from + " sends " + to + " what it lacks, parcel " + exchange.parcel());
-        join(to, delta, parcel.brings(), exchange.probed());
+        Packet<D> packet = new Packet<>(delta, from.sight().copy(), exchange.to());
+        packets.put(exchange.packet(), packet);
+        note(from + " sends " + to + " what it lacks, parcel " + exchange.packet());
+        join(to, delta, packet.brings(), exchange.probed());
         laws.forEach(law -> law.exchanged(this, from, to));
     }
 

@@ -163,9 +163,9 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         private final List<Deed<O>> deeds;
         private final List<Event<O>> events = new ArrayList<>();
         private final List<D> deltas = new ArrayList<>();
-        private final List<Sight> brought = new ArrayList<>();
+        private final List<VisibleEvents> brought = new ArrayList<>();
         private final Map<Integer, D> states = new HashMap<>();
-        private final Map<Sight, Object> values = new HashMap<>();
+        private final Map<VisibleEvents, Object> values = new HashMap<>();
 
         Run(List<Deed<O>> deeds) {
             this.deeds = deeds;
@@ -207,7 +207,7 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             int index = events.size();
             Event<O> event =
                     new Event<>(index, author.id(), operation, author.takeDots(), author.takeTime(), author.sight());
-            Sight brings = Sight.nothing();
+            VisibleEvents brings = VisibleEvents.nothing();
             brings.add(index);
             event.past().visible().stream()
                     .filter(earlier -> subject.carries(event, events.get(earlier)))

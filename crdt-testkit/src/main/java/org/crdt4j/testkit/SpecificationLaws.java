@@ -17,7 +17,7 @@ import org.crdt4j.crdt.Delta;
  */
 public final class SpecificationLaws<T extends Crdt<D, C>, D extends Delta<D>, C, O> implements Law<T, D, C, O> {
 
-    private final List<Sight> known = new ArrayList<>();
+    private final List<VisibleEvents> known = new ArrayList<>();
     private final List<Object> expected = new ArrayList<>();
 
     /** Creates the laws for one history. */
@@ -26,7 +26,7 @@ public final class SpecificationLaws<T extends Crdt<D, C>, D extends Delta<D>, C
     @Override
     public void began(Simulation<T, D, C, O> run) {
         for (Member<T, D, C> member : run.members()) {
-            known.add(Sight.nothing());
+            known.add(VisibleEvents.nothing());
             expected.add(run.subject().specified(run.history(member)));
         }
         stepped(run);

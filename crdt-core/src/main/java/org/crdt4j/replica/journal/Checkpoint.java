@@ -19,8 +19,8 @@ import org.crdt4j.replica.objects.KeptMessages;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
-import org.crdt4j.replica.protocol.Apart;
 import org.crdt4j.replica.protocol.LargePart;
+import org.crdt4j.replica.protocol.PieceStream;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ public final class Checkpoint {
 
     /** The next portion: what was put aside, and some objects; at least twice as much of them, or what comes meanwhile could be more than is done. */
     byte[] next() {
-        long full = portion.size() + Math.max(state.portions().rowBytes(), 2L * portion.size());
+        long full = portion.size() + Math.max(state.batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
                 state.objects().between(next, "").iterator();
         while (large != null || !pieces.isEmpty() || entries.hasNext()) {
@@ -200,7 +200,7 @@ public final class Checkpoint {
                 VersionVector.empty(),
                 codec,
                 failure -> failures.add(() -> state.withheld().add(entry, failure)));
-        pieces.add(new Apart(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
+        pieces.add(new PieceStream(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
     }
 
     /* of values that were left out, by a thread without the lock */

@@ -245,7 +245,7 @@ public final class Journal {
     /* what cannot be encoded now is in the storage as it was before */
     private void transcribe(ReplicaState state) {
         try (JournalStorage.Snapshot transcript = storage.beginSnapshot()) {
-            long length = new Transcript(state, transcript).write(storage);
+            long length = new StoredStateCopy(state, transcript).write(storage);
             transcript.complete();
             snapshotBytes = length;
             recordBytes = 0;

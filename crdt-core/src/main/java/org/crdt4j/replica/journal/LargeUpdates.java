@@ -14,7 +14,7 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.objects.DotlessEntry;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.protocol.Apart;
+import org.crdt4j.replica.protocol.PieceStream;
 
 /**
  * Keeps updates of one object that are larger than a message. The storage gets the pieces of a row with what the update has changed, and peers ask
@@ -70,7 +70,7 @@ public final class LargeUpdates {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Iterator<Message.Piece> pieces(
             ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
         VersionVector before = seenBefore(entry, clockBefore);
-        return new Apart(
+        return new PieceStream(
                 entry,
                 state.nextAnswer(),
                 state.version(),

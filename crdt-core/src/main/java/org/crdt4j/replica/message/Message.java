@@ -38,7 +38,7 @@ public sealed interface Message {
      * @param version all events that the sender has
      * @param scan whether to compare everything, whatever the versions say
      * @param list whether dots that are left out have to be listed, because a summary of them did not do
-     * @param beyond what the sender has {@link Beyond} its version; then it wants the few events in between as they were pushed, if they are
+     * @param beyond what the sender has {@link EventsAhead} its version; then it wants the few events in between as they were pushed, if they are
      *     still kept. Null if it wants rows
      */
     record Pull(
@@ -135,7 +135,7 @@ public sealed interface Message {
             int index,
             VersionVector header,
             List<Row> rows,
-            @Nullable Links links) implements Message {
+            @Nullable AtomicGroups links) implements Message {
 
         public Rows(AnswerId answer, int index, VersionVector header, List<Row> rows) {
             this(answer, index, header, rows, null);
@@ -182,7 +182,7 @@ public sealed interface Message {
      * @param since the version for which the rows were chosen: to whoever has not seen that, they may be a part only
      * @param events the events that the rows have in common
      */
-    record Links(VersionVector since, List<AtomicEvents.Event> events) {}
+    record AtomicGroups(VersionVector since, List<AtomicEvents.Event> events) {}
 
     /**
      * The end of an answer: whoever has joined all of it, and had seen at least what it was made for, has everything up to the header.
@@ -345,7 +345,7 @@ public sealed interface Message {
             VersionVector floor,
             VersionVector seen,
             List<Row> rows,
-            @Nullable Links links) implements Message {
+            @Nullable AtomicGroups links) implements Message {
 
         public RangeRows(Range range, VersionVector floor, VersionVector seen, List<Row> rows) {
             this(range, floor, seen, rows, null);

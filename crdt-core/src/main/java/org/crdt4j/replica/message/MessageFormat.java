@@ -303,7 +303,7 @@ public final class MessageFormat implements WireFormat<Message> {
         int index = readInt(in);
         VersionVector header = VECTOR.read(in);
         List<Message.Row> rows = readRows(in);
-        Message.Links links = readLinks(in);
+        Message.AtomicGroups links = readLinks(in);
         List<Message.Row> summarised = new ArrayList<>();
         for (Message.Row row : rows) {
             summarised.add(in.readFlag() ? row.with(DotSummary.FORMAT.read(in)) : row);
@@ -381,15 +381,15 @@ public final class MessageFormat implements WireFormat<Message> {
         return new Message.AtomicPush(origin, first, first + more, List.copyOf(parts));
     }
 
-    private static void writeLinks(Message.@Nullable Links links, WireOutput out) {
+    private static void writeLinks(Message.@Nullable AtomicGroups links, WireOutput out) {
         if (links != null) {
             VECTOR.write(links.since(), out);
             EVENTS.write(links.events(), out);
         }
     }
 
-    private static Message.Links readLinks(WireInput in) {
-        return new Message.Links(VECTOR.read(in), EVENTS.read(in));
+    private static Message.AtomicGroups readLinks(WireInput in) {
+        return new Message.AtomicGroups(VECTOR.read(in), EVENTS.read(in));
     }
 
     public static int readInt(WireInput in) {

@@ -23,9 +23,9 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.op.OperationLog;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.message.Portions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,7 +165,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
 
     private <D extends Delta<D>> void checkContent(CrdtType<?, D, ?> type, D delta) {
         try {
-            Halves<D> parts = new Halves<>(type, delta, codec, Portions.STANDARD, null);
+            DeltaSplitter<D> parts = new DeltaSplitter<>(type, delta, codec, BatchLimits.STANDARD, null);
             while (parts.hasNext()) {
                 checkPart(type, parts.next());
             }

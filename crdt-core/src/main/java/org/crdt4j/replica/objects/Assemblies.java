@@ -20,9 +20,9 @@ import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.message.Dialect;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that come in pieces and are not complete yet, beside the objects that they are about. Guarded by the replica's lock. */
@@ -62,7 +62,7 @@ public final class Assemblies {
     public static final class Open<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
         private final ObjectEntry<T, D, C> entry;
-        private final Portions portions;
+        private final BatchLimits batchLimits;
         private final Assembly<D> content;
         private final BitSet joined = new BitSet();
         private final MutableCausalContext leftOut = new MutableCausalContext();
@@ -77,9 +77,9 @@ public final class Assemblies {
 
         private boolean closed;
 
-        private Open(ObjectEntry<T, D, C> entry, Portions portions, long secret) {
+        private Open(ObjectEntry<T, D, C> entry, BatchLimits batchLimits, long secret) {
             this.entry = entry;
-            this.portions = portions;
+            this.batchLimits = batchLimits;
             this.content = Assembly.of(entry.name(), entry.type(), secret);
         }
 
@@ -138,18 +138,18 @@ public final class Assemblies {
         }
 
         private synchronized Iterator<Message.Row> pieces(Codec codec) {
-            return content.pieces(entry.name(), entry.type(), clock, leftOut.snapshot(), codec, portions);
+            return content.pieces(entry.name(), entry.type(), clock, leftOut.snapshot(), codec, batchLimits);
         }
     }
 
-    private final Portions portions;
+    private final BatchLimits batchLimits;
     private final long secret;
     private final Map<Message.AnswerId, Open<?, ?, ?>> open = new LinkedHashMap<>();
     private final Set<Message.AnswerId> finished = new LinkedHashSet<>();
     private boolean asksForRows;
 
-    Assemblies(Portions portions, long secret) {
-        this.portions = portions;
+    Assemblies(BatchLimits batchLimits, long secret) {
+        this.batchLimits = batchLimits;
         this.secret = secret;
     }
 
@@ -167,8 +167,8 @@ public final class Assemblies {
     }
 
     /** Which messages peers may send: those of the rules, or fewer. */
-    public long dialect(SyncRules rules) {
-        return asksForRows ? Dialect.FIRST : rules.dialect();
+    public long protocolLevel(SyncRules rules) {
+        return asksForRows ? ProtocolLevel.FIRST : rules.protocolLevel();
     }
 
     /** The row to which a piece belongs, if others of it have come. */
@@ -206,7 +206,7 @@ public final class Assemblies {
     }
 
     private Open<?, ?, ?> begin(Message.Piece piece, ObjectEntry<?, ?, ?> entry) {
-        Open<?, ?, ?> row = new Open<>(entry, portions, secret);
+        Open<?, ?, ?> row = new Open<>(entry, batchLimits, secret);
         open.put(piece.whole(), row);
         return row;
     }

@@ -15,9 +15,9 @@ import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the content of a row together from that of its pieces, in any order. Not thread-safe. */
@@ -61,7 +61,7 @@ public abstract class Assembly<D extends Delta<D>> {
             VersionVector clock,
             CausalContext leftOut,
             Codec codec,
-            Portions portions);
+            BatchLimits batchLimits);
 
     /* the deltas of a causal type are causal, which the compiler cannot see here */
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -131,9 +131,9 @@ public abstract class Assembly<D extends Delta<D>> {
                 VersionVector clock,
                 CausalContext leftOut,
                 Codec codec,
-                Portions portions) {
+                BatchLimits batchLimits) {
             owner = new DotStore.Owner(); // what is handed out does not change any more
-            Slices<S> slices = new Slices<>(type.storeFormat(), store, clock, codec, portions, null);
+            Slices<S> slices = new Slices<>(type.storeFormat(), store, clock, codec, batchLimits, null);
             return LargeRow.pieces(name, type, clock, leftOut, slices, codec);
         }
     }
@@ -176,10 +176,11 @@ public abstract class Assembly<D extends Delta<D>> {
                 VersionVector clock,
                 CausalContext leftOut,
                 Codec codec,
-                Portions portions) {
+                BatchLimits batchLimits) {
             D present = whole(clock);
             add(present);
-            return LargeRow.pieces(name, type, clock, leftOut, new Halves<>(type, present, codec, portions, null));
+            return LargeRow.pieces(
+                    name, type, clock, leftOut, new DeltaSplitter<>(type, present, codec, batchLimits, null));
         }
     }
 }

@@ -21,13 +21,13 @@ public final class ChangeIndex {
     private static final int FEW = 32;
 
     /** The events of one replica. */
-    private static final class Line {
+    private static final class OriginEvents {
 
         final ReplicaId origin;
         final EventRuns events = new EventRuns();
         private int superseded;
 
-        Line(ReplicaId origin) {
+        OriginEvents(ReplicaId origin) {
             this.origin = origin;
         }
 
@@ -67,10 +67,10 @@ public final class ChangeIndex {
         }
     }
 
-    private final Map<ReplicaId, Line> byOrigin = new TreeMap<>();
+    private final Map<ReplicaId, OriginEvents> byOrigin = new TreeMap<>();
 
     /* nearly always the next event is of the same replica */
-    private @Nullable Line recent;
+    private @Nullable OriginEvents recent;
 
     private int searches;
 
@@ -79,10 +79,10 @@ public final class ChangeIndex {
         line(origin).put(after, entry, before > 0);
     }
 
-    private Line line(ReplicaId origin) {
-        Line line = recent;
+    private OriginEvents line(ReplicaId origin) {
+        OriginEvents line = recent;
         if (line == null || !line.origin.equals(origin)) {
-            line = byOrigin.computeIfAbsent(origin, Line::new);
+            line = byOrigin.computeIfAbsent(origin, OriginEvents::new);
             recent = line;
         }
         return line;
@@ -90,7 +90,7 @@ public final class ChangeIndex {
 
     /** Forgets an object. */
     public void remove(ReplicaId origin, long event) {
-        Line line = byOrigin.get(origin);
+        OriginEvents line = byOrigin.get(origin);
         if (line != null && line.remove(event)) {
             byOrigin.remove(origin);
             recent = null;
@@ -111,14 +111,14 @@ public final class ChangeIndex {
 
     /** The latest event of an origin that is on any object, 0 if there is none. */
     public long last(ReplicaId origin) {
-        Line line = byOrigin.get(origin);
+        OriginEvents line = byOrigin.get(origin);
         return line == null ? 0 : line.last();
     }
 
     /** The object whose latest event of an origin has this number. */
     @Nullable
     public ObjectEntry<?, ?, ?> at(ReplicaId origin, long event) {
-        Line line = byOrigin.get(origin);
+        OriginEvents line = byOrigin.get(origin);
         ObjectEntry<?, ?, ?> entry = line == null ? null : line.events.get(event);
         return line != null && entry != null && line.isLatest(event, entry) ? entry : null;
     }

@@ -21,19 +21,19 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.jspecify.annotations.Nullable;
 
 /** An object of a type without dots: as a rule its state is joined whole, and it cannot be deleted. */
 public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectEntry<T, D, C> {
 
-    private final Portions portions;
+    private final BatchLimits batchLimits;
 
-    DotlessEntry(String name, CrdtType<T, D, C> type, ReplicaContext context, Portions portions) {
+    DotlessEntry(String name, CrdtType<T, D, C> type, ReplicaContext context, BatchLimits batchLimits) {
         super(name, type, type.create(context), context);
-        this.portions = portions;
+        this.batchLimits = batchLimits;
     }
 
     @Override
@@ -52,19 +52,27 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         D content = hold(crdt -> crdt.deltaSince(peerSaw));
         CausalContext leftOut = isWhole(content) ? CausalContext.empty() : seenOf(peerSaw);
         return LargeRow.pieces(
-                name(), type(), clock().vector(), leftOut, new Halves<>(type(), content, codec, portions, lost));
+                name(),
+                type(),
+                clock().vector(),
+                leftOut,
+                new DeltaSplitter<>(type(), content, codec, batchLimits, lost));
     }
 
     /** The pieces of what was done here, for those who have all that was done before. */
     public Iterator<Message.Row> piecesOf(D delta, VersionVector before, Codec codec) {
         CausalContext leftOut = isWhole(delta) ? CausalContext.empty() : seenOf(before);
         return LargeRow.pieces(
-                name(), type(), clock().vector(), leftOut, new Halves<>(type(), delta, codec, portions, null));
+                name(),
+                type(),
+                clock().vector(),
+                leftOut,
+                new DeltaSplitter<>(type(), delta, codec, batchLimits, null));
     }
 
     @Override
     public ObjectEntry<T, D, C> copy(ReplicaContext context) {
-        ObjectEntry<T, D, C> copied = new DotlessEntry<>(name(), type(), context, portions);
+        ObjectEntry<T, D, C> copied = new DotlessEntry<>(name(), type(), context, batchLimits);
         copied.crdt().join(hold(Crdt::state));
         return copied;
     }

@@ -19,29 +19,30 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.DotCount;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.jspecify.annotations.Nullable;
 
 /** An object of a causal type. */
 public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
         extends ObjectEntry<T, Causal<S>, C> {
 
-    private final Portions portions;
+    private final BatchLimits batchLimits;
 
     /* null until a row needs it: small objects travel whole */
     private @Nullable RemovalLog removals;
 
-    DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context, Portions portions) {
-        this(name, type, type.create(context), context, portions);
+    DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context, BatchLimits batchLimits) {
+        this(name, type, type.create(context), context, batchLimits);
     }
 
-    private DottedEntry(String name, CausalType<T, S, C> type, T crdt, ReplicaContext context, Portions portions) {
+    private DottedEntry(
+            String name, CausalType<T, S, C> type, T crdt, ReplicaContext context, BatchLimits batchLimits) {
         super(name, type, crdt, context);
-        this.portions = portions;
+        this.batchLimits = batchLimits;
     }
 
     /* not kept a second time, for there may be a million of these */
@@ -100,7 +101,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public boolean isTooLarge(VersionVector peerSaw) {
-        return isNewTo(peerSaw) && DotLimit.isExceeded(portions.partDots(), this::forEachDot);
+        return isNewTo(peerSaw) && DotLimit.isExceeded(batchLimits.partDots(), this::forEachDot);
     }
 
     private boolean isNewTo(VersionVector peerSaw) {
@@ -117,7 +118,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
             S unseen = isNew ? store : store.since(peerSaw);
             CausalContext leftOut =
                     known != null ? known : CausalContext.of(store).minus(CausalContext.of(unseen));
-            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, portions, lost);
+            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, batchLimits, lost);
             return LargeRow.pieces(name(), causalType(), reflected, leftOut, slices, codec);
         });
     }
@@ -162,13 +163,13 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
-        return DotSummary.shorten(row(peerSaw, codec), peerSaw, portions.listedRuns(), this::forEachDot);
+        return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits.listedRuns(), this::forEachDot);
     }
 
     @Override
     public ObjectEntry<T, Causal<S>, C> copy(ReplicaContext context) {
         T copied = causalType().over(context, frozenStore());
-        return new DottedEntry<>(name(), causalType(), copied, context, portions);
+        return new DottedEntry<>(name(), causalType(), copied, context, batchLimits);
     }
 
     /* what has expired here is known to the live map alone */
@@ -189,7 +190,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     private boolean isLarge(S store) {
         DotCount dots = new DotCount();
         store.forEachDot(dots);
-        return dots.count() > portions.wholeDots();
+        return dots.count() > batchLimits.wholeDots();
     }
 
     @Override

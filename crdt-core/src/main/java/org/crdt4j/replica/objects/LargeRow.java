@@ -87,7 +87,7 @@ public final class LargeRow {
 
     /** The pieces of a row without dots. */
     static <D extends Delta<D>> Iterator<Message.Row> pieces(
-            String name, CrdtType<?, D, ?> type, VersionVector clock, CausalContext leftOut, Halves<D> halves) {
+            String name, CrdtType<?, D, ?> type, VersionVector clock, CausalContext leftOut, DeltaSplitter<D> halves) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -22,9 +22,9 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whoever uses the live object holds the replica's lock and has closed this entry, but for {@link #ask}.
  */
-public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends Turnstile
+public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectLock
         permits DottedEntry, DotlessEntry, UnreadableEntry {
 
     private final String name;
@@ -53,17 +53,17 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     }
 
     public static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> of(
-            String name, CrdtType<T, D, C> type, ReplicaContext context, Portions portions) {
+            String name, CrdtType<T, D, C> type, ReplicaContext context, BatchLimits batchLimits) {
         return type instanceof CausalType<?, ?, ?> causal
-                ? causal(name, causal, context, portions)
-                : new DotlessEntry<>(name, type, context, portions);
+                ? causal(name, causal, context, batchLimits)
+                : new DotlessEntry<>(name, type, context, batchLimits);
     }
 
     /* a causal type's live objects are causal, which the compiler cannot see here */
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> causal(
-            String name, CausalType<?, ?, ?> causal, ReplicaContext context, Portions portions) {
-        return (ObjectEntry<T, D, C>) new DottedEntry(name, causal, context, portions);
+            String name, CausalType<?, ?, ?> causal, ReplicaContext context, BatchLimits batchLimits) {
+        return (ObjectEntry<T, D, C>) new DottedEntry(name, causal, context, batchLimits);
     }
 
     public final String name() {

@@ -19,7 +19,7 @@ public final class ReplicaCounters {
     public record RefusedPart(String object, CrdtException reason) {}
 
     /* each a single number that is counted up in place */
-    private final Map<Counted, long[]> counts = new EnumMap<>(Counted.class);
+    private final Map<Metric, long[]> counts = new EnumMap<>(Metric.class);
     private final Map<String, Long> refused = new TreeMap<>();
     private final List<RefusedPart> refusedParts = new ArrayList<>();
 
@@ -27,24 +27,24 @@ public final class ReplicaCounters {
     private volatile VersionVector peerVersion = VersionVector.empty();
 
     public ReplicaCounters() {
-        for (Counted what : Counted.values()) {
+        for (Metric what : Metric.values()) {
             counts.put(what, new long[1]);
         }
     }
 
-    private long[] of(Counted what) {
+    private long[] of(Metric what) {
         return Objects.requireNonNull(counts.get(what));
     }
 
-    public void add(Counted what) {
+    public void add(Metric what) {
         of(what)[0]++;
     }
 
-    public void add(Counted what, long count) {
+    public void add(Metric what, long count) {
         of(what)[0] += count;
     }
 
-    public long get(Counted what) {
+    public long get(Metric what) {
         return of(what)[0];
     }
 

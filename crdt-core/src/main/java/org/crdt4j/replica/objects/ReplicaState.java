@@ -23,9 +23,9 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.Portions;
 
 /** What a replica knows: its objects, what it has received, and which object changed when. Guarded by the replica's lock, but for {@link #find} and {@link #prepare}. */
 public final class ReplicaState {
@@ -42,7 +42,7 @@ public final class ReplicaState {
     private final HybridClock clock;
     private final LongSupplier ticker;
     private final SyncRules rules;
-    private final Portions portions;
+    private final BatchLimits batchLimits;
     private final long secret;
 
     private final ObjectsByName objects = new ObjectsByName();
@@ -65,7 +65,7 @@ public final class ReplicaState {
     private final Consumer<ObjectEntry<?, ?, ?>> created;
     private VersionVector floor = VersionVector.empty();
 
-    private final Withheld withheld = new Withheld();
+    private final UnencodableObjects withheld = new UnencodableObjects();
     private final Assemblies assemblies;
 
     /* asked for without the lock */
@@ -85,7 +85,7 @@ public final class ReplicaState {
             HybridClock clock,
             LongSupplier ticker,
             SyncRules rules,
-            Portions portions,
+            BatchLimits batchLimits,
             long secret,
             Consumer<ObjectEntry<?, ?, ?>> created) {
         this.id = id;
@@ -94,9 +94,9 @@ public final class ReplicaState {
         this.ticker = ticker;
         this.rules = rules;
         this.visibility = new Visibility(rules);
-        this.portions = portions;
-        this.recentEvents = new RecentEvents(portions.recentEvents());
-        this.assemblies = new Assemblies(portions, secret);
+        this.batchLimits = batchLimits;
+        this.recentEvents = new RecentEvents(batchLimits.recentEvents());
+        this.assemblies = new Assemblies(batchLimits, secret);
         this.secret = secret;
         this.visible = new VisibleContent(secret, emptyObjects::changed);
         this.created = created;
@@ -126,8 +126,8 @@ public final class ReplicaState {
         return rules;
     }
 
-    public Portions portions() {
-        return portions;
+    public BatchLimits batchLimits() {
+        return batchLimits;
     }
 
     public Visibility visibility() {
@@ -159,7 +159,7 @@ public final class ReplicaState {
     }
 
     /** What could not be sent or kept. */
-    public Withheld withheld() {
+    public UnencodableObjects withheld() {
         return withheld;
     }
 
@@ -264,7 +264,7 @@ public final class ReplicaState {
     /** A new object that does not belong to this replica yet. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
             String name, CrdtType<T, D, C> type) {
-        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()), portions);
+        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()), batchLimits);
     }
 
     /** A copy of an object, which does not belong to this replica, but mints numbers of it. */

@@ -12,7 +12,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.message.Portions;
+import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +36,10 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
     record Slice(VersionVector clock, byte[] content) {}
 
     /* a stretch of the line, and a store that has what is in it, and perhaps more */
-    private record Stretch<S>(S store, boolean isExact, EventLine.Place from, EventLine.Place to) {}
+    private record Stretch<S>(S store, boolean isExact, FlatEventIndex.Place from, FlatEventIndex.Place to) {}
 
     private final WireFormat<S> format;
-    private final EventLine line;
+    private final FlatEventIndex line;
     private final Codec codec;
     private final Codec partCodec;
     private final int partDots;
@@ -53,7 +53,7 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
      * @param store the store, which does not change
      * @param clock covers all of its dots
      * @param codec for the content
-     * @param portions how large slices are
+     * @param batchLimits how large slices are
      * @param lost told of entries that cannot be encoded, which are then left out; null if there must be none
      */
     Slices(
@@ -61,15 +61,15 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
             S store,
             VersionVector clock,
             Codec codec,
-            Portions portions,
+            BatchLimits batchLimits,
             @Nullable Consumer<RuntimeException> lost) {
         this.lost = lost;
         this.format = format;
-        this.line = new EventLine(clock);
+        this.line = new FlatEventIndex(clock);
         this.codec = codec.plain();
-        this.partCodec = portions.partCodec(codec);
-        this.partDots = portions.partDots();
-        left.push(new Stretch<>(store, true, EventLine.start(), line.end()));
+        this.partCodec = batchLimits.partCodec(codec);
+        this.partDots = batchLimits.partDots();
+        left.push(new Stretch<>(store, true, FlatEventIndex.start(), line.end()));
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
 
     /* null if it was too large, and its parts are what is to be done next */
     private byte @Nullable [] encodeOrDivide(S content, Stretch<S> stretch) {
-        EventLine.Sample sample = line.sample(content, stretch.from);
+        FlatEventIndex.Sample sample = line.sample(content, stretch.from);
         if (sample.dots() <= partDots) {
             try {
                 return partCodec.encode(format, content);
@@ -112,11 +112,11 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
             }
         }
         long parts = Math.max(2, Math.min(MOST_PARTS, sample.dots() / Math.max(1, partDots) + 1));
-        List<EventLine.Place> places = sample.dividing((int) parts);
+        List<FlatEventIndex.Place> places = sample.dividing((int) parts);
         if (places.isEmpty()) {
             return encodeEntry(content);
         }
-        EventLine.Place to = stretch.to;
+        FlatEventIndex.Place to = stretch.to;
         for (int index = places.size() - 1; index >= 0; index--) {
             left.push(new Stretch<>(content, false, places.get(index), to));
             to = places.get(index);

@@ -5,8 +5,8 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Beyond;
-import org.crdt4j.replica.message.Dialect;
+import org.crdt4j.replica.message.EventsAhead;
+import org.crdt4j.replica.message.ProtocolLevel;
 
 /**
  * The decisions on which "nothing is lost" rests, each a pure function. docs/sync-protocol.md explains them; the simulation breaks
@@ -71,14 +71,14 @@ public class SyncRules {
         return true;
     }
 
-    /** Which messages this replica reads, and says that it does, see {@link Dialect}. */
-    public long dialect() {
-        return Dialect.NEWEST;
+    /** Which messages this replica reads, and says that it does, see {@link ProtocolLevel}. */
+    public long protocolLevel() {
+        return ProtocolLevel.NEWEST;
     }
 
     /** What a peer has on all objects beyond its version, of all that has come there: some events wait for others, and have no effect yet. */
     public CausalContext effective(CausalContext beyond) {
-        return Beyond.effective(beyond);
+        return EventsAhead.effective(beyond);
     }
 
     /** Whether nobody can have made so many events: a million a second for nine years. Whoever believed it would count all that follows as seen. */

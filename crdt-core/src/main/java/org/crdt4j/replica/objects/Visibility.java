@@ -61,7 +61,7 @@ public final class Visibility {
         if (!copies.isEmpty()) {
             copies.clear();
         }
-        closed.forEach(Turnstile::leave);
+        closed.forEach(ObjectLock::leave);
         closed.clear();
     }
 }

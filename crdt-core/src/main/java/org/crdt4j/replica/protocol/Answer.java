@@ -28,7 +28,7 @@ abstract class Answer implements Iterator<byte[]> {
     private boolean finished;
 
     /* of a large object, as it was at one moment: they come before all others, and are made without the lock */
-    private @Nullable Apart apart;
+    private @Nullable PieceStream apart;
 
     Answer(Replies replies) {
         this.replies = replies;
@@ -38,7 +38,7 @@ abstract class Answer implements Iterator<byte[]> {
     /* null if the messages of a large object come next */
     abstract @Nullable Message make();
 
-    final void sendFirst(Apart messages) {
+    final void sendFirst(PieceStream messages) {
         apart = messages;
     }
 
@@ -57,7 +57,7 @@ abstract class Answer implements Iterator<byte[]> {
     }
 
     /* null if the object cannot be encoded */
-    private byte @Nullable [] makeOf(Apart large) {
+    private byte @Nullable [] makeOf(PieceStream large) {
         Message.Piece piece = null;
         try {
             piece = large.next();
@@ -78,7 +78,7 @@ abstract class Answer implements Iterator<byte[]> {
     }
 
     private byte @Nullable [] makeNext() {
-        Apart large = apart;
+        PieceStream large = apart;
         if (large != null) {
             return makeOf(large);
         }

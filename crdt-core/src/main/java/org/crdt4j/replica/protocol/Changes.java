@@ -9,10 +9,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Dialect;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.Withheld;
+import org.crdt4j.replica.objects.UnencodableObjects;
 import org.jspecify.annotations.Nullable;
 
 /** The objects that a peer lacks, or a part of them, each as it is when it is sent, then the version at the beginning. */
@@ -56,20 +56,20 @@ final class Changes extends Answer {
             finish();
             return end();
         }
-        Parcel parcel = replies.parcel(request, this::sendBefore);
-        while (!parcel.isFull() && left.hasNext()) {
+        RowBatch batch = replies.batch(request, this::sendBefore);
+        while (!batch.isFull() && left.hasNext()) {
             ObjectEntry<?, ?, ?> next = left.next();
             if (!sent.contains(next)) {
-                parcel.add(next);
+                batch.add(next);
             }
         }
-        sent.addAll(parcel.broughtAlong());
-        sent.addAll(parcel.large());
-        large.addAll(parcel.large());
-        parcel.failed().forEach(this::withhold);
-        return parcel.rows().isEmpty()
+        sent.addAll(batch.broughtAlong());
+        sent.addAll(batch.large());
+        large.addAll(batch.large());
+        batch.failed().forEach(this::withhold);
+        return batch.rows().isEmpty()
                 ? null
-                : new Message.Rows(answer, next(parcel.packed()), header, parcel.rows(), parcel.links());
+                : new Message.Rows(answer, next(batch.packed()), header, batch.rows(), batch.links());
     }
 
     /* the place of the next message */
@@ -81,7 +81,7 @@ final class Changes extends Answer {
     private Message end() {
         VersionVector asked = replies.shortened(since);
         int total = messages.size();
-        if (request.dialect() < Dialect.GAPS) {
+        if (request.protocolLevel() < ProtocolLevel.GAPS) {
             return new Message.Advance(answer, total, asked, headerAtTheEnd());
         }
         boolean isShort = messages.stream().mapToInt(List::size).sum() <= SentAnswers.MOST_OBJECTS;
@@ -103,15 +103,16 @@ final class Changes extends Answer {
     private VersionVector headerAtTheEnd() {
         return missing.isEmpty()
                 ? header
-                : state.retirements().shorten(Withheld.without(reached, since, missing, state.retirements()), since);
+                : state.retirements()
+                        .shorten(UnencodableObjects.without(reached, since, missing, state.retirements()), since);
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {
-        if (request.dialect() >= Dialect.PIECES) {
+        if (request.protocolLevel() >= ProtocolLevel.PIECES) {
             sendFirst(replies.apart(
                     entry, since, header, () -> new Message.Rows(answer, next(List.of(entry)), header, List.of())));
         } else {
-            withhold(entry, Withheld.tooLarge(entry));
+            withhold(entry, UnencodableObjects.tooLarge(entry));
         }
     }
 }

@@ -17,8 +17,8 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.Counted;
 import org.crdt4j.replica.objects.LateTimes;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -128,12 +128,12 @@ public final class FreshEvents {
         }
         List<Part> ready = ready(decoded, origin);
         if (!state.rules().isApplicable(ready.size(), decoded.size())) {
-            counters.add(Counted.HOLES);
+            counters.add(Metric.HOLES);
             return Response.early(false);
         }
         apply(ready, push);
         keep.accept(push);
-        counters.add(Counted.PUSHES_APPLIED);
+        counters.add(Metric.PUSHES_APPLIED);
         return new Response(true, Collections.emptyIterator(), state.received().contiguous(origin) < last);
     }
 

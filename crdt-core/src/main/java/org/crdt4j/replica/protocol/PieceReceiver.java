@@ -8,7 +8,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.Counted;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -66,10 +66,10 @@ public final class PieceReceiver {
         if (joined) {
             keep.accept(last);
             noteRemovals(last);
-            counters.add(Counted.ROWS_JOINED);
+            counters.add(Metric.ROWS_JOINED);
             state.visibility().publish();
         } else {
-            counters.add(Counted.HOLES);
+            counters.add(Metric.HOLES);
         }
         return joined;
     }

@@ -10,16 +10,16 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.message.Beyond;
-import org.crdt4j.replica.message.Dialect;
+import org.crdt4j.replica.message.EventsAhead;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.KeptMessages;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.UnencodableObjects;
 import org.crdt4j.replica.objects.UnreadableEntry;
-import org.crdt4j.replica.objects.Withheld;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the messages of the protocol. Long answers are made one message at a time, each under the replica's lock. */
@@ -37,8 +37,8 @@ public final class Replies {
     private final Codec codec;
     final Runnable checkOpen;
     final Runnable force;
-    private final Parcel.Codecs rowCodecs;
-    private final Parcel.Codecs wholeRows;
+    private final RowBatch.Codecs rowCodecs;
+    private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
 
     /* the version at which peers were asked for events, and how often */
@@ -51,8 +51,8 @@ public final class Replies {
         this.checkOpen = checkOpen;
         this.force = force;
         this.codec = state.codec();
-        this.rowCodecs = Parcel.Codecs.of(codec, state.portions());
-        this.wholeRows = new Parcel.Codecs(codec.plain(), codec.plain());
+        this.rowCodecs = RowBatch.Codecs.of(codec, state.batchLimits());
+        this.wholeRows = new RowBatch.Codecs(codec.plain(), codec.plain());
     }
 
     public byte[] encode(Message message) {
@@ -66,7 +66,7 @@ public final class Replies {
     /** A digest that begins a comparison: in short, if many replicas have made events. */
     public byte[] opening() {
         VersionVector version = state.shortVersion();
-        return version.size() > state.portions().toldOrigins() && state.isSettled()
+        return version.size() > state.batchLimits().toldOrigins() && state.isSettled()
                 ? encode(new Message.Check(fingerprint(version)))
                 : digest(false);
     }
@@ -98,7 +98,7 @@ public final class Replies {
     private @Nullable CausalContext beyond(VersionVector version) {
         MutableCausalContext waiting = new MutableCausalContext();
         state.earlyEvents().addTo(waiting);
-        CausalContext beyond = Beyond.of(version, state.received().snapshot(), waiting.snapshot());
+        CausalContext beyond = EventsAhead.of(version, state.received().snapshot(), waiting.snapshot());
         int[] runs = new int[1];
         beyond.forEachInterval((origin, first, last) -> runs[0]++);
         return runs[0] <= MOST_RUNS ? beyond : null;
@@ -117,18 +117,19 @@ public final class Replies {
     public byte[] rangePull(Message.Range range) {
         VersionVector header = range.isComparison()
                 ? range.header()
-                : Dialect.announcedIn(range.header(), state.assemblies().dialect(state.rules()));
+                : ProtocolLevel.announcedIn(range.header(), state.assemblies().protocolLevel(state.rules()));
         return encode(new Message.RangePull(
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
     }
 
     /* the version, with which peers are also told what this replica can read */
     private VersionVector announcing() {
-        return Dialect.announcedIn(state.shortVersion(), state.assemblies().dialect(state.rules()));
+        return ProtocolLevel.announcedIn(
+                state.shortVersion(), state.assemblies().protocolLevel(state.rules()));
     }
 
     /** What a peer lacks: the objects that changed, or a scan if some changes have left the index. */
-    Iterator<byte[]> answer(Message.Pull pull, long dialect) {
+    Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
         boolean isScan = pull.scan() || state.rules().isBelowFloor(pull.version(), state.floor());
         List<Message.Fresh> events = isScan
                 ? List.of()
@@ -140,13 +141,13 @@ public final class Replies {
             }
         }
         Message.AnswerId answer = state.nextAnswer();
-        return isScan ? new Scan(answer, 0) : new Changes(this, answer, Request.of(pull, dialect, state.rules()));
+        return isScan ? new Scan(answer, 0) : new Changes(this, answer, Request.of(pull, protocolLevel, state.rules()));
     }
 
     /** Messages of an answer once more; nothing if it is not remembered. */
     Iterator<byte[]> again(Message.Again lost) {
         SentAnswers.Sent sent = sentAnswers.find(lost.answer());
-        return sent == null ? Collections.emptyIterator() : new Repetition(this, sent, lost.indexes());
+        return sent == null ? Collections.emptyIterator() : new Retransmission(this, sent, lost.indexes());
     }
 
     /** A summary of everything, for a peer that has seen the same and has something else. */
@@ -156,21 +157,22 @@ public final class Replies {
 
     /** All objects of a range of names, for such a peer. */
     public Iterator<byte[]> comparison(String low, String high, int round) {
-        return new Objects(new Message.Range(state.nextAnswer(), low, high, state.version(), round), Dialect.FIRST);
+        return new Objects(
+                new Message.Range(state.nextAnswer(), low, high, state.version(), round), ProtocolLevel.FIRST);
     }
 
-    Iterator<byte[]> range(Message.Range range, long dialect) {
-        VersionVector header = Dialect.without(range.header());
+    Iterator<byte[]> range(Message.Range range, long protocolLevel) {
+        VersionVector header = ProtocolLevel.without(range.header());
         return new Objects(
-                new Message.Range(range.answer(), range.low(), range.high(), header, range.round()), dialect);
+                new Message.Range(range.answer(), range.low(), range.high(), header, range.round()), protocolLevel);
     }
 
     /** What anybody at a version lacks, without asking back. */
     public Iterator<byte[]> whole(VersionVector seen) {
         Message.AnswerId answer = state.nextAnswer();
         return state.rules().isBelowFloor(seen, state.floor())
-                ? new Objects(new Message.Range(answer, "", "", state.version()), Dialect.NEWEST)
-                : new Changes(this, answer, new Request(seen, true, Dialect.PIECES));
+                ? new Objects(new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST)
+                : new Changes(this, answer, new Request(seen, true, ProtocolLevel.PIECES));
     }
 
     VersionVector shortened(VersionVector seen) {
@@ -178,19 +180,20 @@ public final class Replies {
     }
 
     /* a peer of the first release takes an object in one row, as long as that fits into a message */
-    private Parcel.Codecs codecs(long dialect) {
-        return dialect >= Dialect.PIECES ? rowCodecs : wholeRows;
+    private RowBatch.Codecs codecs(long protocolLevel) {
+        return protocolLevel >= ProtocolLevel.PIECES ? rowCodecs : wholeRows;
     }
 
     /** An empty parcel for a peer that asks for what has changed. */
-    Parcel parcel(Request request, BiConsumer<KeptMessages, VersionVector> sendBefore) {
-        VersionVector floor = request.dialect() < Dialect.PIECES ? null : request.since();
-        return new Parcel(state, codecs(request.dialect()), request, floor, sendBefore);
+    RowBatch batch(Request request, BiConsumer<KeptMessages, VersionVector> sendBefore) {
+        VersionVector floor = request.protocolLevel() < ProtocolLevel.PIECES ? null : request.since();
+        return new RowBatch(state, codecs(request.protocolLevel()), request, floor, sendBefore);
     }
 
-    Apart apart(ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, VersionVector header, Apart.Place place) {
+    PieceStream apart(
+            ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, VersionVector header, PieceStream.Place place) {
         VersionVector floor = state.floor().join(entry.floor());
-        return new Apart(entry, state.nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
+        return new PieceStream(entry, state.nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
     }
 
     /** A summary of each range of names. */
@@ -213,7 +216,7 @@ public final class Replies {
 
         @Override
         Message make() {
-            String high = state.objects().nameAfter(low, state.portions().namesPerRange());
+            String high = state.objects().nameAfter(low, state.batchLimits().namesPerRange());
             Message.Range range = new Message.Range(answer, low, high, header, round);
             Fingerprint fingerprint =
                     range.isComparison() ? state.contentFingerprint(low, high) : state.rangeFingerprint(low, high);
@@ -229,41 +232,41 @@ public final class Replies {
     private final class Objects extends Answer {
 
         private final Message.Range range;
-        private final long dialect;
+        private final long protocolLevel;
         private String low;
 
-        Objects(Message.Range range, long dialect) {
+        Objects(Message.Range range, long protocolLevel) {
             super(Replies.this);
             this.range = range;
-            this.dialect = dialect;
+            this.protocolLevel = protocolLevel;
             this.low = range.low();
         }
 
         @Override
         @Nullable
         Message make() {
-            Parcel parcel = new Parcel(
+            RowBatch batch = new RowBatch(
                     state,
-                    codecs(dialect),
-                    new Request(VersionVector.empty(), true, dialect),
-                    dialect < Dialect.PIECES ? null : state.floor(),
+                    codecs(protocolLevel),
+                    new Request(VersionVector.empty(), true, protocolLevel),
+                    protocolLevel < ProtocolLevel.PIECES ? null : state.floor(),
                     this::sendBefore);
             String next = null;
             for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
                 KeptMessages events = eventsOf(entry);
-                if (parcel.isFull() || (events != null && !low.equals(entry.name()))) {
+                if (batch.isFull() || (events != null && !low.equals(entry.name()))) {
                     next = entry.name();
                     break;
                 }
                 if (events != null) {
-                    return events(entry, events, parcel);
+                    return events(entry, events, batch);
                 }
                 if (entry.isUsed()) {
-                    parcel.add(entry);
+                    batch.add(entry);
                 }
-                if (parcel.lacks(entry)) {
+                if (batch.lacks(entry)) {
                     if (entry.name().equals(low)) {
-                        sendAlone(entry, parcel.failed().get(entry));
+                        sendAlone(entry, batch.failed().get(entry));
                         return null;
                     }
                     next = entry.name();
@@ -274,7 +277,7 @@ public final class Replies {
             /* with something beyond the version, objects cannot be compared: no peer is at that one */
             boolean isComparable = !range.isComparison() || state.isSettled();
             VersionVector seen = isComparable ? state.version() : VersionVector.empty();
-            return new Message.RangeRows(part, state.floor(), seen, parcel.rows(), parcel.links());
+            return new Message.RangeRows(part, state.floor(), seen, batch.rows(), batch.links());
         }
 
         /* In a range of its own, of which the peer learns as it was when it was looked at. If it cannot be sent, that range is left out, so the
@@ -285,11 +288,11 @@ public final class Replies {
             VersionVector seen = state.version();
             if (failure != null) {
                 withhold(entry, failure);
-            } else if (dialect >= Dialect.PIECES) {
+            } else if (protocolLevel >= ProtocolLevel.PIECES) {
                 Message place = new Message.RangeRows(alone, state.floor(), seen, List.of());
                 sendFirst(apart(entry, VersionVector.empty(), seen, () -> place));
             } else {
-                withhold(entry, Withheld.tooLarge(entry));
+                withhold(entry, UnencodableObjects.tooLarge(entry));
             }
         }
 
@@ -301,10 +304,10 @@ public final class Replies {
         }
 
         /* An object of which there is no row has a range of its own, in which nothing counts as removed but what is known to be. */
-        private Message events(ObjectEntry<?, ?, ?> entry, KeptMessages events, Parcel parcel) {
-            parcel.add(entry);
+        private Message events(ObjectEntry<?, ?, ?> entry, KeptMessages events, RowBatch batch) {
+            batch.add(entry);
             return new Message.RangeRows(
-                    part(entry.name() + '\0'), state.floor(), events.gone(), parcel.rows(), parcel.links());
+                    part(entry.name() + '\0'), state.floor(), events.gone(), batch.rows(), batch.links());
         }
 
         private Message.Range part(@Nullable String from) {

@@ -4,8 +4,8 @@ package org.crdt4j.replica.protocol;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.message.Dialect;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.SyncRules;
 import org.crdt4j.replica.objects.UnreadableEntry;
@@ -16,19 +16,19 @@ import org.crdt4j.replica.objects.UnreadableEntry;
  * @param since the version of the peer
  * @param beyond events beyond that version that have taken effect there, as far as the peer says so
  * @param list whether dots that are left out have to be listed
- * @param dialect which messages the peer reads
+ * @param protocolLevel which messages the peer reads
  */
-record Request(VersionVector since, CausalContext beyond, boolean list, long dialect) {
+record Request(VersionVector since, CausalContext beyond, boolean list, long protocolLevel) {
 
-    Request(VersionVector since, boolean list, long dialect) {
-        this(since, CausalContext.empty(), list, dialect);
+    Request(VersionVector since, boolean list, long protocolLevel) {
+        this(since, CausalContext.empty(), list, protocolLevel);
     }
 
-    static Request of(Message.Pull pull, long dialect, SyncRules rules) {
+    static Request of(Message.Pull pull, long protocolLevel, SyncRules rules) {
         CausalContext beyond = pull.beyond();
-        return beyond == null || dialect < Dialect.GAPS
-                ? new Request(pull.version(), pull.list(), dialect)
-                : new Request(pull.version(), rules.effective(beyond), pull.list(), dialect);
+        return beyond == null || protocolLevel < ProtocolLevel.GAPS
+                ? new Request(pull.version(), pull.list(), protocolLevel)
+                : new Request(pull.version(), rules.effective(beyond), pull.list(), protocolLevel);
     }
 
     /** Whether the peer has everything on an object: the latest event of each replica, and so all before them on this object. */

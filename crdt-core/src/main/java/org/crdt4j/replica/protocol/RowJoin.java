@@ -116,7 +116,7 @@ public final class RowJoin {
 
     /** The rows without summaries: what they leave out is found by comparing with what is here. If that fails, the row has to come again. */
     List<Message.Row> resolve(Message.Rows message, UnaryOperator<VersionVector> seenBy) {
-        Message.Links links = message.links();
+        Message.AtomicGroups links = message.links();
         List<Message.Row> resolved = new ArrayList<>();
         for (Message.Row row : message.rows()) {
             Message.Row listed = row;

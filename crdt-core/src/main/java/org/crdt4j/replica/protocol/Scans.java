@@ -5,8 +5,8 @@ import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.BoundedMap;
-import org.crdt4j.replica.message.Dialect;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.jspecify.annotations.Nullable;
 
 /** The scans of peers that are in progress. Not thread-safe. */
@@ -32,8 +32,8 @@ public final class Scans {
     /** Notes that a range is done; returns the scan if that was the last one. */
     @Nullable
     ScanProgress done(Message.Range range, VersionVector floor) {
-        ScanProgress progress =
-                inProgress.computeIfAbsent(range.answer(), id -> new ScanProgress(Dialect.without(range.header())));
+        ScanProgress progress = inProgress.computeIfAbsent(
+                range.answer(), id -> new ScanProgress(ProtocolLevel.without(range.header())));
         progress.cover(range.low(), range.high(), floor);
         if (!progress.isComplete()) {
             return null;

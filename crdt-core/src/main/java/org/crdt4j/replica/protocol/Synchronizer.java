@@ -19,10 +19,10 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.BoundedMap;
-import org.crdt4j.replica.message.Dialect;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.Counted;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.LateTimes;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -144,7 +144,7 @@ public final class Synchronizer {
     }
 
     private VersionVector seenBy(VersionVector version) {
-        return state.rules().seenBy(Dialect.without(version), state.retirements());
+        return state.rules().seenBy(ProtocolLevel.without(version), state.retirements());
     }
 
     private void checkEvents(VersionVector heard) {
@@ -176,7 +176,7 @@ public final class Synchronizer {
         checkEvents(pull.version());
         VersionVector theirs = seenBy(pull.version());
         var complete = new Message.Pull(theirs, pull.scan(), pull.list(), pull.beyond());
-        return compared(new Response(false, replies.answer(complete, Dialect.of(pull.version()))), theirs);
+        return compared(new Response(false, replies.answer(complete, ProtocolLevel.of(pull.version()))), theirs);
     }
 
     private Response compared(Response response, VersionVector theirs) {
@@ -223,22 +223,23 @@ public final class Synchronizer {
 
     /* Neither has anything beyond the version: an alarm. */
     private Response onDivergence(Message.Digest digest) {
-        counters.add(Counted.DIVERGENCES);
+        counters.add(Metric.DIVERGENCES);
         return comparison.isDue(state.visibleFingerprint(), digest.fingerprint())
                 ? new Response(false, replies.comparison())
                 : Response.NOTHING;
     }
 
     /* the rows that could be joined */
-    private List<Message.Row> joinRows(List<Message.Row> rows, VersionVector header, Message.@Nullable Links links) {
+    private List<Message.Row> joinRows(
+            List<Message.Row> rows, VersionVector header, Message.@Nullable AtomicGroups links) {
         List<Message.Row> joined = new ArrayList<>();
         for (Message.Row row : rows) {
             try {
                 if (joinRow(unreadable.entryOf(row), row, header, state.clock().latestAcceptable())) {
                     joined.add(row);
-                    counters.add(Counted.ROWS_JOINED);
+                    counters.add(Metric.ROWS_JOINED);
                 } else {
-                    counters.add(Counted.HOLES);
+                    counters.add(Metric.HOLES);
                 }
             } catch (CrdtException refusal) {
                 counters.refused(row.name(), refusal);
@@ -296,7 +297,7 @@ public final class Synchronizer {
         checkEvents(rows.header());
         checkEvents(rows.rows());
         if (isPartOfMore(rows.links())) {
-            counters.add(Counted.HOLES);
+            counters.add(Metric.HOLES);
             return Response.WAITING;
         }
         AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
@@ -324,11 +325,11 @@ public final class Synchronizer {
 
     /* Rows that were chosen for a version that this replica has not got, since it has forgotten what it had, may be a part only of what
      * was changed together. */
-    private boolean isPartOfMore(Message.@Nullable Links links) {
+    private boolean isPartOfMore(Message.@Nullable AtomicGroups links) {
         return links != null && !state.version().covers(seenBy(links.since()));
     }
 
-    private void note(Message.@Nullable Links links) {
+    private void note(Message.@Nullable AtomicGroups links) {
         if (links != null) {
             links.events().forEach(state.atomicEvents()::add);
         }
@@ -368,7 +369,7 @@ public final class Synchronizer {
 
     private void advanceTo(VersionVector header, Consumer<Message> keep) {
         header.forEach(state.received()::fill);
-        counters.add(Counted.ANSWERS_COMPLETED);
+        counters.add(Metric.ANSWERS_COMPLETED);
         keep.accept(state.mark());
     }
 
@@ -394,7 +395,8 @@ public final class Synchronizer {
         return pull.range().answer().sender().equals(state.id())
                 ? new Response(
                         false,
-                        replies.range(pull.range(), Dialect.of(pull.range().header())))
+                        replies.range(
+                                pull.range(), ProtocolLevel.of(pull.range().header())))
                 : Response.NOTHING;
     }
 
@@ -464,7 +466,7 @@ public final class Synchronizer {
                 counters.refused(event.parts().get(0).row().name(), refusal);
             }
         }
-        counters.add(Counted.ANSWERS_COMPLETED);
+        counters.add(Metric.ANSWERS_COMPLETED);
         return new Response(grew, Collections.emptyIterator());
     }
 
@@ -485,7 +487,7 @@ public final class Synchronizer {
     private void scanned(Message.Range range, VersionVector floor, Consumer<Message> keep) {
         ScanProgress complete = scans.done(range, floor);
         if (complete != null) {
-            counters.add(Counted.SCANS_COMPLETED);
+            counters.add(Metric.SCANS_COMPLETED);
             state.raiseFloor(state.rules().inheritFloor(state.floor(), complete.floor()));
             advanceTo(complete.header(), keep);
         }

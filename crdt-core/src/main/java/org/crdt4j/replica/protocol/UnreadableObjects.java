@@ -192,7 +192,7 @@ public final class UnreadableObjects {
 
     private List<String> withLongMessages() {
         return state.unreadable().values().stream()
-                .filter(entry -> entry.messages().isLong(state.portions().rowBytes()))
+                .filter(entry -> entry.messages().isLong(state.batchLimits().rowBytes()))
                 .map(ObjectEntry::name)
                 .limit(MOST_REQUESTS)
                 .toList();
@@ -315,7 +315,7 @@ public final class UnreadableObjects {
         Reading(UnreadableEntry unreadable, CrdtType<T, D, C> type) {
             this.unreadable = unreadable;
             this.messages = unreadable.messages();
-            this.entry = ObjectEntry.of(unreadable.name(), type, context, state.portions());
+            this.entry = ObjectEntry.of(unreadable.name(), type, context, state.batchLimits());
         }
 
         void decode(Message message) {

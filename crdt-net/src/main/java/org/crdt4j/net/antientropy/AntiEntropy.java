@@ -38,10 +38,10 @@ public final class AntiEntropy {
      * @param most the longest interval, reached when nothing has changed for long
      * @param answer how long a peer that is answering may pause before it gets a digest again
      */
-    public record Pace(long interval, long most, long answer) {
+    public record DigestTiming(long interval, long most, long answer) {
 
         /** Checks that the intervals are positive and in order. */
-        public Pace {
+        public DigestTiming {
             if (interval <= 0 || most < interval || answer <= 0) {
                 throw new IllegalArgumentException("intervals must be positive and in order: every " + interval + " to "
                         + most + " ns, answers " + answer);
@@ -79,7 +79,7 @@ public final class AntiEntropy {
         }
     }
 
-    private final Pace pace;
+    private final DigestTiming pace;
     private final RandomGenerator random;
     private final Predicate<ReplicaId> isBusy;
     private final SortedMap<ReplicaId, Peer> peers = new TreeMap<>();
@@ -120,7 +120,7 @@ public final class AntiEntropy {
      * the digest waits
      * @param now the time
      */
-    public AntiEntropy(Pace pace, RandomGenerator random, Predicate<ReplicaId> isBusy, long now) {
+    public AntiEntropy(DigestTiming pace, RandomGenerator random, Predicate<ReplicaId> isBusy, long now) {
         this.pace = pace;
         this.random = random;
         this.isBusy = isBusy;

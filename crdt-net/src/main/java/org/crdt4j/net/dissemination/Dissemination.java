@@ -11,7 +11,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * forwarding ends when all replicas have the delta, whatever the topology. Not thread-safe.
  *
  * <p>In a full mesh the first push already reaches every replica, and forwarding would be redundant. Nodes therefore announce to which
- * peers they push ({@link Message.Reach}) before the first push for which this holds, and receivers do not forward to those peers. That
+ * peers they push ({@link LinkMessage.Reach}) before the first push for which this holds, and receivers do not forward to those peers. That
  * push may still get lost, on a link that breaks or works in one direction only. So a moment later each receiver sends a digest to the next
  * receiver in the order of identities, one digest for all pushes of that moment; each receiver is thus compared with another one.
  *
  * <p>In a large cluster this would still send each delta over every link. There a peer that only pushes known deltas is asked to stop
- * ({@link Message.Prune}); from then on it announces the identifiers of its deltas in batches ({@link Message.Have}). The remaining links
- * form a tree. If the tree breaks, a node requests deltas that were announced but not pushed ({@link Message.Graft}), which repairs the
+ * ({@link LinkMessage.Prune}); from then on it announces the identifiers of its deltas in batches ({@link LinkMessage.Have}). The remaining links
+ * form a tree. If the tree breaks, a node requests deltas that were announced but not pushed ({@link LinkMessage.Graft}), which repairs the
  * tree.
  *
  * <p>A large delta is never pushed unrequested: it is announced to every peer at once, and a peer that lacks it requests it from one of the
@@ -55,9 +55,9 @@ public final class Dissemination {
     private final ReplicaId self;
     private final SortedMap<ReplicaId, Peer> peers = new TreeMap<>();
     private final Consumer<ReplicaId> wake;
-    private final BiPredicate<ReplicaId, Message> send;
+    private final BiPredicate<ReplicaId, LinkMessage> send;
     private final Recent recent = new Recent();
-    private final News news;
+    private final FreshDeltas news;
     private final Missing missing;
     private final Distances distances;
     private final Tree tree;
@@ -81,13 +81,13 @@ public final class Dissemination {
     public Dissemination(
             ReplicaId self,
             Consumer<ReplicaId> wake,
-            BiPredicate<ReplicaId, Message> send,
+            BiPredicate<ReplicaId, LinkMessage> send,
             ToLongFunction<ReplicaId> roundTrip) {
         this.self = self;
         this.wake = wake;
         this.send = send;
         distances = new Distances(roundTrip);
-        news = new News(distances, peers.keySet());
+        news = new FreshDeltas(distances, peers.keySet());
         missing = new Missing(distances::to);
         tree = new Tree(peers, this::say, distances::to);
     }
@@ -154,7 +154,7 @@ public final class Dissemination {
     }
 
     /* A lost message is made up for by the next comparison. */
-    private void say(ReplicaId to, Message message) {
+    private void say(ReplicaId to, LinkMessage message) {
         boolean unused = send.test(to, message);
     }
 
@@ -193,7 +193,7 @@ public final class Dissemination {
                 announce(entry.getKey(), peer, id, now);
             } else if (offered) {
                 // Peers that have other announcements get this one too: it is one more source if the others disconnect.
-                say(entry.getKey(), new Message.Have(List.of(id)));
+                say(entry.getKey(), new LinkMessage.Have(List.of(id)));
             } else if (!reached.contains(entry.getKey())) {
                 push(entry.getKey(), peer, body);
             }
@@ -202,7 +202,7 @@ public final class Dissemination {
 
     private void push(ReplicaId to, Peer peer, byte[] body) {
         List<ReplicaId> reached = reach();
-        if (!peer.told.equals(reached) && send.test(to, new Message.Reach(reached))) {
+        if (!peer.told.equals(reached) && send.test(to, new LinkMessage.Reach(reached))) {
             peer.told = reached;
         }
         if (!peer.outbox.push(body)) {
@@ -283,7 +283,7 @@ public final class Dissemination {
     private List<ReplicaId> reach() {
         if (reachOf != tree.changes()) {
             reachOf = tree.changes();
-            reach = peers.size() <= Message.Reach.LIMIT ? tree.reach() : List.of();
+            reach = peers.size() <= LinkMessage.Reach.LIMIT ? tree.reach() : List.of();
         }
         return reach;
     }
@@ -396,7 +396,7 @@ public final class Dissemination {
      *
      * @return the same object each time
      */
-    public News news() {
+    public FreshDeltas news() {
         return news;
     }
 
@@ -420,7 +420,7 @@ public final class Dissemination {
             if (peer != null) {
                 grafts++;
                 tree.mend(peer, now);
-                say(announcer, new Message.Graft(id));
+                say(announcer, new LinkMessage.Graft(id));
             }
         });
     }
@@ -454,9 +454,9 @@ public final class Dissemination {
 
     private void sayWhatThereIs(ReplicaId to, Peer peer) {
         List<Long> haves = List.copyOf(peer.haves);
-        for (int start = 0; start < haves.size(); start += Message.Have.LIMIT) {
-            int end = Math.min(haves.size(), start + Message.Have.LIMIT);
-            say(to, new Message.Have(haves.subList(start, end)));
+        for (int start = 0; start < haves.size(); start += LinkMessage.Have.LIMIT) {
+            int end = Math.min(haves.size(), start + LinkMessage.Have.LIMIT);
+            say(to, new LinkMessage.Have(haves.subList(start, end)));
         }
         peer.haves.clear();
     }

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ final class Tree {
     private static final long CROSSING_NANOS = 1_000_000_000;
 
     private final SortedMap<ReplicaId, Peer> peers;
-    private final BiConsumer<ReplicaId, Message> say;
+    private final BiConsumer<ReplicaId, LinkMessage> say;
     private final ToLongFunction<ReplicaId> roundTrip;
     private boolean pruning;
     private boolean joined;
@@ -58,7 +58,10 @@ final class Tree {
     private long changes;
 
     /** Takes the linked peers, a function that sends a message to one of them, and their round-trip times. */
-    Tree(SortedMap<ReplicaId, Peer> peers, BiConsumer<ReplicaId, Message> say, ToLongFunction<ReplicaId> roundTrip) {
+    Tree(
+            SortedMap<ReplicaId, Peer> peers,
+            BiConsumer<ReplicaId, LinkMessage> say,
+            ToLongFunction<ReplicaId> roundTrip) {
         this.peers = peers;
         this.say = say;
         this.roundTrip = roundTrip;
@@ -130,7 +133,7 @@ final class Tree {
     /** Stops pushing to a peer, and asks it to do the same. */
     private void leave(ReplicaId id, Peer peer) {
         setLazy(peer, true);
-        say.accept(id, new Message.Prune());
+        say.accept(id, new LinkMessage.Prune());
     }
 
     // --- joining the tree
@@ -158,7 +161,7 @@ final class Tree {
     private void joinAt(ReplicaId id, Peer peer, long now) {
         peer.joinedAt = now;
         setLazy(peer, false);
-        say.accept(id, new Message.Graft(JOIN));
+        say.accept(id, new LinkMessage.Graft(JOIN));
     }
 
     // --- requests of peers

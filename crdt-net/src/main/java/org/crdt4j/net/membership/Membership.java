@@ -8,15 +8,15 @@ import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.Sessions.Session;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which members belong to the cluster and which are alive: the SWIM protocol (see {@link Prober}) with the extensions of Lifeguard
  * (see {@link LocalHealth}, {@link Suspicion}), over permanent connections instead of datagrams. It takes events with their time, and
- * returns {@link Finding}s.
+ * returns {@link MembershipEvent}s.
  *
  * <p>The states of a member are ordered by incarnation, then by state, and the greatest wins on every node. A member raises its own
  * incarnation to refute a wrong state. Changes are gossiped to a few peers at a time, at most once to each; from time to time two peers
@@ -31,14 +31,14 @@ public final class Membership {
     /** Sent by a newcomer in place of the hash of its table. */
     private static final long NOTHING_KNOWN = 0;
 
-    private final Pace pace;
+    private final ProbeTiming pace;
     private final RandomGenerator random;
     private final Sessions sessions = new Sessions();
     private final LocalHealth health = new LocalHealth();
     private final MemberTable table;
-    private final Beliefs beliefs;
+    private final MembershipView beliefs;
     private final Prober prober;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<MembershipEvent> findings = new ArrayList<>();
     private long gossipAt = Long.MAX_VALUE;
     private long checkAt;
 
@@ -64,17 +64,17 @@ public final class Membership {
      * @param random picks peers and jitter
      * @param now the time
      */
-    public Membership(Rumour self, int limit, Pace pace, RandomGenerator random, long now) {
+    public Membership(Rumour self, int limit, ProbeTiming pace, RandomGenerator random, long now) {
         this.pace = pace;
         this.random = random;
         table = new MemberTable(limit);
-        beliefs = new Beliefs(self, table, sessions, pace, health, findings::add);
+        beliefs = new MembershipView(self, table, sessions, pace, health, findings::add);
         Prober.World world = new Prober.World(
                 table::watched,
                 table::isWatched,
                 this::isSparse,
                 this::send,
-                member -> findings.add(new Finding.StoodStill(member)),
+                member -> findings.add(new MembershipEvent.StoodStill(member)),
                 member -> table.watch(member, false),
                 this::accuse);
         prober = new Prober(pace, sessions, health, random, world, now);
@@ -222,7 +222,7 @@ public final class Membership {
      * @param request the request
      * @param now the time
      */
-    public void asked(ReplicaId from, Message.PingRequest request, long now) {
+    public void asked(ReplicaId from, LinkMessage.PingRequest request, long now) {
         prober.asked(from, request, now);
     }
 
@@ -251,10 +251,10 @@ public final class Membership {
         // The others already know what a newcomer gets in its first table.
         boolean passOn = !ofTable || !newcomer;
         for (Rumour rumour : rumours.rumours()) {
-            Beliefs.Verdict verdict = beliefs.hear(from, rumour, passOn, now);
-            if (ofTable && verdict == Beliefs.Verdict.AGREED) {
+            MembershipView.Verdict verdict = beliefs.hear(from, rumour, passOn, now);
+            if (ofTable && verdict == MembershipView.Verdict.AGREED) {
                 session.agreed.add(rumour.replica());
-            } else if (verdict == Beliefs.Verdict.TELL_BACK) {
+            } else if (verdict == MembershipView.Verdict.TELL_BACK) {
                 sendBelief(from, rumour.replica());
             }
         }
@@ -374,11 +374,11 @@ public final class Membership {
      *
      * @return the findings
      */
-    public List<Finding> take() {
+    public List<MembershipEvent> take() {
         if (findings.isEmpty()) {
             return List.of();
         }
-        List<Finding> taken = List.copyOf(findings);
+        List<MembershipEvent> taken = List.copyOf(findings);
         findings.clear();
         return taken;
     }
@@ -449,7 +449,7 @@ public final class Membership {
      *
      * @return the numbers since the start
      */
-    public Tally tally() {
+    public MembershipCounters tally() {
         return beliefs.tally(prober.probes(), prober.indirectProbes(), health.score());
     }
 
@@ -474,13 +474,13 @@ public final class Membership {
         }
     }
 
-    private void send(ReplicaId to, Message message) {
-        Rumour belief = message instanceof Message.Ping ? belief(to) : null;
+    private void send(ReplicaId to, LinkMessage message) {
+        Rumour belief = message instanceof LinkMessage.Ping ? belief(to) : null;
         if (belief != null && belief.state() != MemberState.ALIVE) {
             // A suspect gets the suspicion before the ping, so that it can refute it at once.
             sendBelief(to, to);
         }
-        findings.add(new Finding.Send(to, message));
+        findings.add(new MembershipEvent.Send(to, message));
     }
 
     static Rumours news(List<Rumour> rumours) {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.membership.Sessions.Session;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +89,12 @@ final class Prober {
             Supplier<List<ReplicaId>> watched,
             Predicate<ReplicaId> isWatched,
             BooleanSupplier isSparse,
-            BiConsumer<ReplicaId, Message> send,
+            BiConsumer<ReplicaId, LinkMessage> send,
             Consumer<ReplicaId> stoodStill,
             Consumer<ReplicaId> release,
             Consumer<ReplicaId> accuse) {}
 
-    private final Pace pace;
+    private final ProbeTiming pace;
     private final Sessions sessions;
     private final LocalHealth health;
     private final RandomGenerator random;
@@ -108,7 +108,7 @@ final class Prober {
     private long probes;
     private long indirect;
 
-    Prober(Pace pace, Sessions sessions, LocalHealth health, RandomGenerator random, World world, long now) {
+    Prober(ProbeTiming pace, Sessions sessions, LocalHealth health, RandomGenerator random, World world, long now) {
         this.pace = pace;
         this.sessions = sessions;
         this.health = health;
@@ -151,7 +151,7 @@ final class Prober {
         }
         Relayed mine = relayed.remove(token);
         if (mine != null) {
-            world.send().accept(mine.asker, new Message.Pong(mine.token));
+            world.send().accept(mine.asker, new LinkMessage.Pong(mine.token));
         }
     }
 
@@ -163,14 +163,14 @@ final class Prober {
     }
 
     /** Processes the request of a peer to ping a member that does not answer it. */
-    void asked(ReplicaId asker, Message.PingRequest request, long now) {
+    void asked(ReplicaId asker, LinkMessage.PingRequest request, long now) {
         if (!sessions.contains(request.target())) {
-            world.send().accept(asker, new Message.Nack(request.token()));
+            world.send().accept(asker, new LinkMessage.Nack(request.token()));
         } else if (relayed.size() < MOST_RELAYED) {
             long token = random.nextLong();
             long timeout = Math.max(pace.relayTimeout(), patience(request.target()));
             relayed.put(token, new Relayed(asker, request.token(), now + timeout));
-            world.send().accept(request.target(), new Message.Ping(token));
+            world.send().accept(request.target(), new LinkMessage.Ping(token));
         }
     }
 
@@ -215,7 +215,7 @@ final class Prober {
             Relayed mine = each.next();
             if (mine.nackAt <= now) {
                 each.remove();
-                world.send().accept(mine.asker, new Message.Nack(mine.token));
+                world.send().accept(mine.asker, new LinkMessage.Nack(mine.token));
             }
         }
     }
@@ -248,12 +248,12 @@ final class Prober {
         if (world.isSparse().getAsBoolean() && sessions.contains(failing.target)) {
             ping(failing.target, failing.token, now);
         }
-        List<ReplicaId> relays = sessions.choose(Pace.RELAYS, peer -> !peer.equals(failing.target), random);
+        List<ReplicaId> relays = sessions.choose(ProbeTiming.RELAYS, peer -> !peer.equals(failing.target), random);
         failing.asked = relays.size();
         for (ReplicaId relay : relays) {
             // The round trip to the relay, and as much again for the relay's own ping.
             nextAt = Math.max(nextAt, now + 2 * patience(relay));
-            world.send().accept(relay, new Message.PingRequest(failing.token, failing.target));
+            world.send().accept(relay, new LinkMessage.PingRequest(failing.token, failing.target));
         }
     }
 
@@ -326,7 +326,7 @@ final class Prober {
 
     private void ping(ReplicaId peer, long token, long now) {
         sessions.asked(peer, now);
-        world.send().accept(peer, new Message.Ping(token));
+        world.send().accept(peer, new LinkMessage.Ping(token));
     }
 
     private boolean isAnswered(Probe probe) {

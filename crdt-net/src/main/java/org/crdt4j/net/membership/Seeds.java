@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses that a node keeps dialing, and when each is due: the configured list, and addresses of members learned from gossip
- * ("hearsay"). Not thread-safe.
+ * ("gossiped" addresses). Not thread-safe.
  *
  * <p>An address whose peer is linked is not dialed, whichever side opened the link. After each failure the wait doubles up to a maximum;
  * half of it is random, so that nodes that failed together do not retry together. A link that breaks early counts as a failure, so that a
@@ -36,10 +36,10 @@ public final class Seeds<A> {
      * @param first the wait after the first failure
      * @param most the longest wait
      */
-    public record Pace(long first, long most) {
+    public record Backoff(long first, long most) {
 
         /** Checks that the wait is positive and does not shrink. */
-        public Pace {
+        public Backoff {
             if (first <= 0 || most < first) {
                 throw new IllegalArgumentException(
                         "the wait between attempts must be positive and in order: " + first + " to " + most + " ns");
@@ -51,7 +51,7 @@ public final class Seeds<A> {
     private static final int AT_ONCE = 8;
 
     /** Learned addresses wait longer after a failure: at first the longest wait of other addresses, later up to this many times as long. */
-    private static final int HEARSAY_PATIENCE = 30;
+    private static final int GOSSIPED_PATIENCE = 30;
 
     /** A member is reported as unreachable after this many failures in a row, and after each further such number. */
     private static final int OUT_OF_REACH = 3;
@@ -64,7 +64,7 @@ public final class Seeds<A> {
     }
 
     private static final class Seed<A> {
-        private final boolean hearsay;
+        private final boolean gossiped;
         private Phase phase = Phase.WAITING;
 
         /** For an address that is dialed instead of a name: the name. */
@@ -84,15 +84,15 @@ public final class Seeds<A> {
         private long dueAt;
         private long linkedAt;
 
-        Seed(boolean hearsay, @Nullable ReplicaId peer, long dueAt) {
-            this.hearsay = hearsay;
+        Seed(boolean gossiped, @Nullable ReplicaId peer, long dueAt) {
+            this.gossiped = gossiped;
             this.peer = peer;
             this.dueAt = dueAt;
         }
     }
 
     private final Map<A, Seed<A>> seeds = new LinkedHashMap<>();
-    private final Pace pace;
+    private final Backoff pace;
     private final RandomGenerator random;
 
     /**
@@ -103,7 +103,7 @@ public final class Seeds<A> {
      * @param random for the jitter
      * @param now the time
      */
-    public Seeds(Collection<A> addresses, Pace pace, RandomGenerator random, long now) {
+    public Seeds(Collection<A> addresses, Backoff pace, RandomGenerator random, long now) {
         this.pace = pace;
         this.random = random;
         for (A address : addresses) {
@@ -126,7 +126,7 @@ public final class Seeds<A> {
             return;
         }
         forget(member);
-        if (seeds.values().stream().filter(seed -> seed.hearsay).count() < most) {
+        if (seeds.values().stream().filter(seed -> seed.gossiped).count() < most) {
             seeds.put(address, new Seed<>(true, member, dueAt));
         }
     }
@@ -137,12 +137,12 @@ public final class Seeds<A> {
      * @param member the member
      */
     public void forget(ReplicaId member) {
-        seeds.values().removeIf(seed -> seed.hearsay && member.equals(seed.peer));
+        seeds.values().removeIf(seed -> seed.gossiped && member.equals(seed.peer));
     }
 
     /** Removes all learned addresses whose member has no link. */
-    public void forgetHearsay() {
-        seeds.values().removeIf(seed -> seed.hearsay && seed.phase != Phase.LINKED);
+    public void forgetGossiped() {
+        seeds.values().removeIf(seed -> seed.gossiped && seed.phase != Phase.LINKED);
     }
 
     /**
@@ -152,7 +152,7 @@ public final class Seeds<A> {
      */
     public int trying() {
         return (int) seeds.values().stream()
-                .filter(seed -> seed.hearsay && seed.phase != Phase.LINKED)
+                .filter(seed -> seed.gossiped && seed.phase != Phase.LINKED)
                 .count();
     }
 
@@ -175,7 +175,7 @@ public final class Seeds<A> {
      */
     public @Nullable ReplicaId heardOf(A address) {
         Seed<A> seed = seeds.get(address);
-        return seed != null && seed.hearsay ? seed.peer : null;
+        return seed != null && seed.gossiped ? seed.peer : null;
     }
 
     /**
@@ -186,10 +186,10 @@ public final class Seeds<A> {
      */
     public List<A> due(long now) {
         List<A> due = new ArrayList<>();
-        long[] free = {AT_ONCE - dialingOnHearsay()};
+        long[] free = {AT_ONCE - dialingGossiped()};
         seeds.forEach((address, seed) -> {
-            if (seed.phase == Phase.WAITING && seed.dueAt <= now && (!seed.hearsay || free[0] > 0)) {
-                free[0] -= seed.hearsay ? 1 : 0;
+            if (seed.phase == Phase.WAITING && seed.dueAt <= now && (!seed.gossiped || free[0] > 0)) {
+                free[0] -= seed.gossiped ? 1 : 0;
                 seed.phase = Phase.DIALING;
                 due.add(address);
             }
@@ -197,9 +197,9 @@ public final class Seeds<A> {
         return due;
     }
 
-    private long dialingOnHearsay() {
+    private long dialingGossiped() {
         return seeds.values().stream()
-                .filter(seed -> seed.hearsay && seed.phase == Phase.DIALING)
+                .filter(seed -> seed.gossiped && seed.phase == Phase.DIALING)
                 .count();
     }
 
@@ -213,7 +213,7 @@ public final class Seeds<A> {
      */
     public boolean leadsTo(A name, List<A> found, long now) {
         Seed<A> seed = seeds.get(name);
-        if (seed == null || seed.phase != Phase.DIALING || seed.hearsay) {
+        if (seed == null || seed.phase != Phase.DIALING || seed.gossiped) {
             // All addresses behind a learned name belong to the same member.
             return true;
         }
@@ -256,7 +256,7 @@ public final class Seeds<A> {
 
     /* Schedules the next lookup of a name that needs no attempt for now. */
     private void rest(Seed<A> seed, long now) {
-        long most = HEARSAY_PATIENCE * pace.most();
+        long most = GOSSIPED_PATIENCE * pace.most();
         seed.failures = 0;
         seed.phase = Phase.WAITING;
         seed.dueAt = now + most / 2 + random.nextLong(most / 2 + 1);
@@ -269,17 +269,17 @@ public final class Seeds<A> {
      */
     public long deadline() {
         long given = Long.MAX_VALUE;
-        long hearsay = Long.MAX_VALUE;
+        long gossiped = Long.MAX_VALUE;
         int dialing = 0;
         for (Seed<A> seed : seeds.values()) {
             if (seed.phase == Phase.WAITING) {
-                given = seed.hearsay ? given : Math.min(given, seed.dueAt);
-                hearsay = seed.hearsay ? Math.min(hearsay, seed.dueAt) : hearsay;
-            } else if (seed.hearsay && seed.phase == Phase.DIALING) {
+                given = seed.gossiped ? given : Math.min(given, seed.dueAt);
+                gossiped = seed.gossiped ? Math.min(gossiped, seed.dueAt) : gossiped;
+            } else if (seed.gossiped && seed.phase == Phase.DIALING) {
                 dialing++;
             }
         }
-        return dialing < AT_ONCE ? Math.min(given, hearsay) : given;
+        return dialing < AT_ONCE ? Math.min(given, gossiped) : given;
     }
 
     /**
@@ -326,7 +326,7 @@ public final class Seeds<A> {
      */
     public void answered(A address, ReplicaId peer) {
         Seed<A> seed = seeds.get(address);
-        if (seed != null && seed.hearsay && !peer.equals(seed.peer)) {
+        if (seed != null && seed.gossiped && !peer.equals(seed.peer)) {
             seeds.remove(address);
         } else if (seed != null) {
             seed.peer = peer;
@@ -400,8 +400,8 @@ public final class Seeds<A> {
     }
 
     private void retry(Seed<A> seed, long now) {
-        long first = seed.hearsay ? pace.most() : pace.first();
-        long most = seed.hearsay ? HEARSAY_PATIENCE * pace.most() : pace.most();
+        long first = seed.gossiped ? pace.most() : pace.first();
+        long most = seed.gossiped ? GOSSIPED_PATIENCE * pace.most() : pace.most();
         long wait = most;
         if (seed.failures < Long.SIZE - 2 && first <= most >> seed.failures) {
             wait = first << seed.failures;

@@ -3,7 +3,7 @@ package org.crdt4j.net.message;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.jspecify.annotations.Nullable;
 

@@ -4,22 +4,22 @@ package org.crdt4j.net.message;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
-import org.crdt4j.net.message.Message.Ack;
-import org.crdt4j.net.message.Message.Bye;
-import org.crdt4j.net.message.Message.Data;
-import org.crdt4j.net.message.Message.Graft;
-import org.crdt4j.net.message.Message.Handshake;
-import org.crdt4j.net.message.Message.Have;
-import org.crdt4j.net.message.Message.Hello;
-import org.crdt4j.net.message.Message.HelloAck;
-import org.crdt4j.net.message.Message.Nack;
-import org.crdt4j.net.message.Message.Ping;
-import org.crdt4j.net.message.Message.PingRequest;
-import org.crdt4j.net.message.Message.Pong;
-import org.crdt4j.net.message.Message.Prune;
-import org.crdt4j.net.message.Message.Reach;
-import org.crdt4j.net.message.Message.Reject;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage.Ack;
+import org.crdt4j.net.message.LinkMessage.Bye;
+import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Graft;
+import org.crdt4j.net.message.LinkMessage.Handshake;
+import org.crdt4j.net.message.LinkMessage.Have;
+import org.crdt4j.net.message.LinkMessage.Hello;
+import org.crdt4j.net.message.LinkMessage.HelloAck;
+import org.crdt4j.net.message.LinkMessage.Nack;
+import org.crdt4j.net.message.LinkMessage.Ping;
+import org.crdt4j.net.message.LinkMessage.PingRequest;
+import org.crdt4j.net.message.LinkMessage.Pong;
+import org.crdt4j.net.message.LinkMessage.Prune;
+import org.crdt4j.net.message.LinkMessage.Reach;
+import org.crdt4j.net.message.LinkMessage.Reject;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 
 /**
  * A message as bytes: magic (2), version (1), type (1), length of the payload (4), CRC32C over these eight bytes and the payload (4),
@@ -87,7 +87,7 @@ public final class Frame {
      * @return the frame
      * @throws IllegalArgumentException if the message does not fit into a frame, or a name is too long
      */
-    public static byte[] encode(Message message) {
+    public static byte[] encode(LinkMessage message) {
         // A switch over patterns needs a language level above 17.
         if (message instanceof Data data) {
             return frame(type(data.kind()), data.body(), 0, data.body().length);

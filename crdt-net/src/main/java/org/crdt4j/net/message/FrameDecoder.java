@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.message.Message.Ack;
-import org.crdt4j.net.message.Message.Bye;
-import org.crdt4j.net.message.Message.Data;
-import org.crdt4j.net.message.Message.Graft;
-import org.crdt4j.net.message.Message.Handshake;
-import org.crdt4j.net.message.Message.Have;
-import org.crdt4j.net.message.Message.Hello;
-import org.crdt4j.net.message.Message.HelloAck;
-import org.crdt4j.net.message.Message.Nack;
-import org.crdt4j.net.message.Message.Ping;
-import org.crdt4j.net.message.Message.PingRequest;
-import org.crdt4j.net.message.Message.Pong;
-import org.crdt4j.net.message.Message.Prune;
-import org.crdt4j.net.message.Message.Reach;
-import org.crdt4j.net.message.Message.Reject;
+import org.crdt4j.net.message.LinkMessage.Ack;
+import org.crdt4j.net.message.LinkMessage.Bye;
+import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Graft;
+import org.crdt4j.net.message.LinkMessage.Handshake;
+import org.crdt4j.net.message.LinkMessage.Have;
+import org.crdt4j.net.message.LinkMessage.Hello;
+import org.crdt4j.net.message.LinkMessage.HelloAck;
+import org.crdt4j.net.message.LinkMessage.Nack;
+import org.crdt4j.net.message.LinkMessage.Ping;
+import org.crdt4j.net.message.LinkMessage.PingRequest;
+import org.crdt4j.net.message.LinkMessage.Pong;
+import org.crdt4j.net.message.LinkMessage.Prune;
+import org.crdt4j.net.message.LinkMessage.Reach;
+import org.crdt4j.net.message.LinkMessage.Reject;
 import org.crdt4j.net.reason.RejectReason;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,7 @@ public final class FrameDecoder {
      * @return the message, or null if bytes are missing
      * @throws RefusedException if the bytes are not a valid message
      */
-    public @Nullable Message next() throws RefusedException {
+    public @Nullable LinkMessage next() throws RefusedException {
         int available = end - start;
         checkStart(available);
         if (available < Frame.HEADER) {
@@ -169,9 +169,9 @@ public final class FrameDecoder {
         }
     }
 
-    private static Message message(int type, byte[] payload) throws RefusedException {
+    private static LinkMessage message(int type, byte[] payload) throws RefusedException {
         ByteBuffer in = ByteBuffer.wrap(payload);
-        Message message = switch (type) {
+        LinkMessage message = switch (type) {
             case Frame.FRAGMENT -> new Data(Data.Kind.FRAGMENT, body(payload, in));
             case Frame.PUSH -> new Data(Data.Kind.PUSH, body(payload, in));
             case Frame.DIGEST -> new Data(Data.Kind.DIGEST, body(payload, in));

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
-import org.crdt4j.net.message.Message.Rumours.Purpose;
+import org.crdt4j.net.message.LinkMessage.Rumours.Purpose;
 
-/** The format of {@link Message.Rumours}: purpose (1), hash (8), number of rumours (1), rumours. */
+/** The format of {@link LinkMessage.Rumours}: purpose (1), hash (8), number of rumours (1), rumours. */
 final class RumourFormat {
     /** Written as the index in this list. */
     private static final List<MemberState> STATES =
@@ -20,7 +20,7 @@ final class RumourFormat {
 
     private RumourFormat() {}
 
-    static byte[] write(Message.Rumours rumours) {
+    static byte[] write(LinkMessage.Rumours rumours) {
         int size = 2 + Long.BYTES;
         for (Rumour rumour : rumours.rumours()) {
             size += FIXED + utf8(rumour.name()).length + utf8(rumour.address()).length;
@@ -61,7 +61,7 @@ final class RumourFormat {
     }
 
     /* The list grows with the rumours that were read, never with the declared number. */
-    static Message.Rumours read(ByteBuffer in) throws RefusedException {
+    static LinkMessage.Rumours read(ByteBuffer in) throws RefusedException {
         Purpose purpose = constant(PURPOSES, FrameDecoder.unsigned(in));
         long hash = FrameDecoder.number(in);
         int count = FrameDecoder.unsigned(in);
@@ -69,7 +69,7 @@ final class RumourFormat {
         for (int i = 0; i < count; i++) {
             rumours.add(rumour(in));
         }
-        return new Message.Rumours(purpose, hash, rumours);
+        return new LinkMessage.Rumours(purpose, hash, rumours);
     }
 
     private static Rumour rumour(ByteBuffer in) throws RefusedException {

@@ -4,7 +4,7 @@ package org.crdt4j.net.node;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 
 /** The counters of a node. Thread-safe. */

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.crdt4j.net.message.Budget;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
@@ -45,7 +45,7 @@ final class Driver {
     private final List<NodeListener> listeners;
     private final ListenerThread listenerThread;
     private final SerialTasks notices = new SerialTasks();
-    private final Map<Link, Wire> wires = new ConcurrentHashMap<>();
+    private final Map<Link, ConnectionThreads> wires = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     private final Lock lock = new ReentrantLock();
@@ -107,7 +107,7 @@ final class Driver {
         step(forGood ? Engine::leaveForGood : Engine::leave);
         closeEndpoint();
         awaitConnections(setup.config().timers().close());
-        List.copyOf(wires.values()).forEach(Wire::close);
+        List.copyOf(wires.values()).forEach(ConnectionThreads::close);
         step((engine, now) -> {
             stopped = true;
             timerMoved.signalAll();
@@ -216,20 +216,20 @@ final class Driver {
             step((engine, now) -> engine.dialFailed(seed, now));
             return;
         }
-        Wire wire = connected(connection, seed);
+        ConnectionThreads wire = connected(connection, seed);
         if (wire != null) {
             wire.read();
         }
     }
 
     /* A dialing thread becomes the reader, an accepted connection gets a new one. The reader starts the writer. */
-    private @Nullable Wire connected(Transport.Connection connection, @Nullable PeerAddress seed) {
-        Wire wire = stepFor((engine, now) -> {
+    private @Nullable ConnectionThreads connected(Transport.Connection connection, @Nullable PeerAddress seed) {
+        ConnectionThreads wire = stepFor((engine, now) -> {
             Link link = seed == null ? engine.accepted(connection.remote(), now) : engine.dialed(seed, now);
             if (link == null) {
                 return null;
             }
-            Wire added = new Wire(this, connection, link);
+            ConnectionThreads added = new ConnectionThreads(this, connection, link);
             wires.put(link, added);
             return added;
         });
@@ -241,7 +241,7 @@ final class Driver {
     }
 
     /** Starts a thread for a connection. If that fails, closes the connection and returns false; the node continues. */
-    boolean start(Wire wire, Runnable task) {
+    boolean start(ConnectionThreads wire, Runnable task) {
         try {
             spawn(task);
             return true;
@@ -355,7 +355,7 @@ final class Driver {
     }
 
     @Nullable
-    Data received(Link link, Message message) throws RefusedException {
+    Data received(Link link, LinkMessage message) throws RefusedException {
         return stepFor((engine, now) -> engine.received(link, message, now));
     }
 
@@ -379,9 +379,9 @@ final class Driver {
 
     private void perform(Action action) {
         if (action instanceof Action.Wake wake) {
-            with(wake.link(), Wire::wake);
+            with(wake.link(), ConnectionThreads::wake);
         } else if (action instanceof Action.Close close) {
-            with(close.link(), Wire::close);
+            with(close.link(), ConnectionThreads::close);
         } else if (action instanceof Action.Dial dial) {
             startDialing(dial.seed());
         } else if (action instanceof Action.Tell) {
@@ -406,8 +406,8 @@ final class Driver {
         }
     }
 
-    private void with(Link link, Consumer<Wire> use) {
-        Wire wire = wires.get(link);
+    private void with(Link link, Consumer<ConnectionThreads> use) {
+        ConnectionThreads wire = wires.get(link);
         if (wire != null) {
             use.accept(wire);
         }

@@ -14,8 +14,8 @@ import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.membership.Roster;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.Credentials;
@@ -118,7 +118,7 @@ final class Engine {
             return null;
         }
         Link link = add(true, seed, seed, now);
-        link.control.add(new Message.Hello(Frame.VERSION, self, link.attempt));
+        link.control.add(new LinkMessage.Hello(Frame.VERSION, self, link.attempt));
         return link;
     }
 
@@ -162,7 +162,7 @@ final class Engine {
 
     /** Processes a message. Returns it if it is data for the replica, else null. */
     @Nullable
-    Data received(Link link, Message message, long now) throws RefusedException {
+    Data received(Link link, LinkMessage message, long now) throws RefusedException {
         link.liveness.heard(now);
         if (link.phase == Link.Phase.GREETING) {
             greeting(link, message, now);
@@ -172,16 +172,16 @@ final class Engine {
         return null;
     }
 
-    private void greeting(Link link, Message message, long now) throws RefusedException {
-        if (message instanceof Message.Hello hello && !link.dialed) {
+    private void greeting(Link link, LinkMessage message, long now) throws RefusedException {
+        if (message instanceof LinkMessage.Hello hello && !link.dialed) {
             checkVersion(hello.version());
             admit(link, hello.identity(), hello.attempt(), now);
-        } else if (message instanceof Message.HelloAck ack && link.dialed && ack.attempt() == link.attempt) {
+        } else if (message instanceof LinkMessage.HelloAck ack && link.dialed && ack.attempt() == link.attempt) {
             checkVersion(ack.version());
             admit(link, ack.identity(), link.attempt, now);
-        } else if (message instanceof Message.Reject reject && link.dialed) {
+        } else if (message instanceof LinkMessage.Reject reject && link.dialed) {
             rejected(link, reject.reason(), now);
-        } else if (message instanceof Message.Handshake) {
+        } else if (message instanceof LinkMessage.Handshake) {
             throw new RefusedException(RejectReason.UNPROTECTED, "the other side has a secret, and this one has none");
         } else {
             throw new RefusedException(RejectReason.UNEXPECTED, message + " in a handshake");
@@ -206,7 +206,7 @@ final class Engine {
 
     private void admit(Link link, Identity peer, long attempt, long now) throws RefusedException {
         checkCredentials(link, peer);
-        members().checkCluster(link, peer, new Message.HelloAck(Frame.VERSION, self, attempt));
+        members().checkCluster(link, peer, new LinkMessage.HelloAck(Frame.VERSION, self, attempt));
         if (peers.quarantine().holds(peer.replica(), now)) {
             throw new RefusedException(RejectReason.QUARANTINED, peer.replica() + " has sent damaged bytes");
         }
@@ -230,7 +230,7 @@ final class Engine {
             // twice.
             link.outbox.digest();
         } else {
-            link.control.add(new Message.HelloAck(Frame.VERSION, self, attempt));
+            link.control.add(new LinkMessage.HelloAck(Frame.VERSION, self, attempt));
         }
         peers.linked(link, peer, replaced != null, now);
         if (replaced != null) {
@@ -247,24 +247,24 @@ final class Engine {
             peers.isLinkedOtherwise(peer, now);
             if (!link.dialed) {
                 // The dialer must learn which peer it has reached, or it would dial again and again.
-                link.control.add(new Message.HelloAck(Frame.VERSION, self, attempt));
+                link.control.add(new LinkMessage.HelloAck(Frame.VERSION, self, attempt));
             }
         }
         refuse(link, reason, now);
     }
 
-    private @Nullable Data conversation(Link link, Message message, long now) throws RefusedException {
+    private @Nullable Data conversation(Link link, LinkMessage message, long now) throws RefusedException {
         boolean taken = link.peer != null && peers.received(link, link.peer, message, now);
         if (message instanceof Data data) {
             if (data.kind() != Data.Kind.FRAGMENT) {
                 link.liveness.takingMessage();
             }
             return data;
-        } else if (message instanceof Message.Ack ack) {
+        } else if (message instanceof LinkMessage.Ack ack) {
             acknowledged(link, ack.parts());
-        } else if (message instanceof Message.Reject reject) {
+        } else if (message instanceof LinkMessage.Reject reject) {
             rejected(link, reject.reason(), now);
-        } else if (message instanceof Message.Bye) {
+        } else if (message instanceof LinkMessage.Bye) {
             hangUp(link, now);
         } else if (!taken) {
             throw new RefusedException(RejectReason.UNEXPECTED, message + " after the handshake");
@@ -384,7 +384,7 @@ final class Engine {
 
     private void lastWord(Link link, RejectReason reason, long now) {
         detach(link, now);
-        link.control.add(new Message.Reject(reason));
+        link.control.add(new LinkMessage.Reject(reason));
         link.phase = Link.Phase.ENDING;
         link.endBy = now + FAREWELL_NANOS;
         outputs.deadlineMoved();
@@ -443,7 +443,7 @@ final class Engine {
             switch (link.liveness.check(links.size(), now)) {
                 case NOTHING -> {}
                 case PING -> {
-                    link.control.add(new Message.Ping(random.nextLong()));
+                    link.control.add(new LinkMessage.Ping(random.nextLong()));
                     outputs.wake(link);
                 }
                 case LATE_HANDSHAKE -> refuse(link, RejectReason.LATE_HANDSHAKE, now);

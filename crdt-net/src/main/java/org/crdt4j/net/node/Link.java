@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.transport.Credentials;
 import org.crdt4j.net.transport.PeerAddress;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class Link {
     final long attempt;
     final Liveness liveness;
     final Outbox outbox;
-    final Deque<Message> control = new ArrayDeque<>();
+    final Deque<LinkMessage> control = new ArrayDeque<>();
 
     Phase phase = Phase.GREETING;
 
@@ -76,7 +76,7 @@ final class Link {
     /** Until when this node last stalled; a write that began before had no chance to end. */
     private long stoodStillUntil = Long.MIN_VALUE;
 
-    private final Deque<Message> pongs = new ArrayDeque<>();
+    private final Deque<LinkMessage> pongs = new ArrayDeque<>();
 
     /** Whether the handshake has been completed; the reader allows larger frames from then on. */
     volatile boolean established;
@@ -115,27 +115,27 @@ final class Link {
     }
 
     /** Queues a message that may get lost. Returns false if it is dropped, because the peer reads too slowly. */
-    boolean say(Message message) {
+    boolean say(LinkMessage message) {
         return control.size() < CONTROLS && control.add(message);
     }
 
     /** Queues the answer to a ping. */
-    void answer(Message.Ping ping) {
+    void answer(LinkMessage.Ping ping) {
         if (pongs.size() >= PONGS) {
             pongs.remove();
         }
-        pongs.add(new Message.Pong(ping.token()));
+        pongs.add(new LinkMessage.Pong(ping.token()));
     }
 
     /** Returns what to write next; null if there is nothing now. */
     @Nullable
     Outgoing poll() {
-        Message ready = control.poll();
+        LinkMessage ready = control.poll();
         if (ready == null) {
             ready = pongs.poll();
         }
         if (ready == null && taken >= NodeConfig.ACKNOWLEDGED_AT_ONCE) {
-            ready = new Message.Ack(Math.min(taken, 255));
+            ready = new LinkMessage.Ack(Math.min(taken, 255));
             taken -= Math.min(taken, 255);
         }
         if (ready != null) {
@@ -143,7 +143,7 @@ final class Link {
         }
         Outbox.Item item = phase == Phase.OPEN || phase == Phase.LEAVING ? outbox.poll() : null;
         if (item instanceof Outbox.Item.Push push) {
-            return new Outgoing.Ready(new Message.Data(Message.Data.Kind.PUSH, push.body()));
+            return new Outgoing.Ready(new LinkMessage.Data(LinkMessage.Data.Kind.PUSH, push.body()));
         } else if (item instanceof Outbox.Item.Answer answer) {
             return new Outgoing.Part(answer.parts());
         } else if (item instanceof Outbox.Item.Digest) {
@@ -155,7 +155,7 @@ final class Link {
     private @Nullable Outgoing pollEnd() {
         if (phase == Phase.LEAVING) {
             phase = Phase.ENDING;
-            return new Outgoing.Ready(new Message.Bye());
+            return new Outgoing.Ready(new LinkMessage.Bye());
         }
         if (phase == Phase.ENDING && !finished) {
             finished = true;

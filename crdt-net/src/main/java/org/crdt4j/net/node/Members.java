@@ -10,15 +10,15 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
-import org.crdt4j.net.membership.Finding;
 import org.crdt4j.net.membership.Membership;
+import org.crdt4j.net.membership.MembershipCounters;
+import org.crdt4j.net.membership.MembershipEvent;
 import org.crdt4j.net.membership.PartialView;
 import org.crdt4j.net.membership.Roster;
 import org.crdt4j.net.membership.Seeds;
-import org.crdt4j.net.membership.Tally;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.reason.RejectReason;
@@ -151,7 +151,7 @@ final class Members {
      * Refuses a peer of another cluster. A peer that dialed first gets the identity of this node, so that it can log which cluster it has
      * reached.
      */
-    void checkCluster(Link link, Identity peer, Message.HelloAck introduction) throws RefusedException {
+    void checkCluster(Link link, Identity peer, LinkMessage.HelloAck introduction) throws RefusedException {
         String difference = difference(peer, config.cluster());
         if (difference != null) {
             if (!link.dialed) {
@@ -183,18 +183,18 @@ final class Members {
     }
 
     /** Processes a message if it concerns members. Returns whether it did. */
-    boolean received(Link link, Identity peer, Message message, long now) {
+    boolean received(Link link, Identity peer, LinkMessage message, long now) {
         ReplicaId from = peer.replica();
         membership.heard(from, now);
-        if (message instanceof Message.Ping ping) {
+        if (message instanceof LinkMessage.Ping ping) {
             link.answer(ping);
             outputs.wake(link);
             membership.pinged(from);
-        } else if (message instanceof Message.Pong pong) {
+        } else if (message instanceof LinkMessage.Pong pong) {
             membership.answered(from, pong.token());
-        } else if (message instanceof Message.PingRequest request) {
+        } else if (message instanceof LinkMessage.PingRequest request) {
             membership.asked(from, request, now);
-        } else if (message instanceof Message.Nack nack) {
+        } else if (message instanceof LinkMessage.Nack nack) {
             membership.refused(nack.token());
         } else if (message instanceof Rumours rumours) {
             membership.told(from, understood(link, from, rumours), now);
@@ -258,14 +258,14 @@ final class Members {
     // --- consequences
 
     private void settle(long now) {
-        for (Finding finding : membership.take()) {
-            if (finding instanceof Finding.Send send) {
+        for (MembershipEvent finding : membership.take()) {
+            if (finding instanceof MembershipEvent.Send send) {
                 send(send.to(), send.message());
-            } else if (finding instanceof Finding.Changed changed) {
+            } else if (finding instanceof MembershipEvent.Changed changed) {
                 changed(changed.after(), now);
-            } else if (finding instanceof Finding.Forgotten forgotten) {
+            } else if (finding instanceof MembershipEvent.Forgotten forgotten) {
                 seeds.forget(forgotten.member());
-            } else if (finding instanceof Finding.StoodStill stood) {
+            } else if (finding instanceof MembershipEvent.StoodStill stood) {
                 Link link = roster.link(stood.member());
                 // While a long answer is being sent, pings and their answers wait behind it, so silence does not mean
                 // that the link has
@@ -274,7 +274,7 @@ final class Members {
                     link.liveness.giveUp(now);
                     outputs.deadlineMoved();
                 }
-            } else if (finding instanceof Finding.Refused refusal) {
+            } else if (finding instanceof MembershipEvent.Refused refusal) {
                 Link link = roster.link(refusal.from());
                 if (link != null) {
                     refused(link, refusal.reason());
@@ -288,7 +288,7 @@ final class Members {
         knownDeadline = deadline;
     }
 
-    private void send(ReplicaId to, Message message) {
+    private void send(ReplicaId to, LinkMessage message) {
         Link link = roster.link(to);
         if (link != null && link.say(message)) {
             outputs.wake(link);
@@ -306,7 +306,7 @@ final class Members {
         if (view.resized(membership.present(), now)) {
             membership.keepsFewLinks(view.isPartial());
             if (view.isPartial()) {
-                seeds.forgetHearsay();
+                seeds.forgetGossiped();
             } else {
                 membership.others().forEach(other -> seek(MemberStatus.of(other), now));
             }
@@ -420,8 +420,8 @@ final class Members {
      * the address is a seed that is known to be alive, and this node is already part of a large cluster.
      */
     boolean isUnwanted(PeerAddress address) {
-        ReplicaId hearsay = seeds.heardOf(address);
-        Rumour belief = hearsay == null ? null : membership.belief(hearsay);
+        ReplicaId gossiped = seeds.heardOf(address);
+        Rumour belief = gossiped == null ? null : membership.belief(gossiped);
         if (belief != null) {
             return roster.isCut(belief.replica(), belief.name());
         }
@@ -453,7 +453,7 @@ final class Members {
     }
 
     MembershipStats stats() {
-        Tally tally = membership.tally();
+        MembershipCounters tally = membership.tally();
         return new MembershipStats(
                 membership.present(),
                 tally.probes(),

@@ -6,7 +6,7 @@ import java.util.List;
 import org.crdt4j.net.antientropy.AntiEntropy;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
-import org.crdt4j.net.membership.Pace;
+import org.crdt4j.net.membership.ProbeTiming;
 import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.transport.PeerAddress;
 
@@ -74,17 +74,17 @@ record NodeConfig(
                 timers.silence().toNanos());
     }
 
-    Seeds.Pace seedPace() {
-        return new Seeds.Pace(firstReconnect.toNanos(), longestReconnect.toNanos());
+    Seeds.Backoff seedPace() {
+        return new Seeds.Backoff(firstReconnect.toNanos(), longestReconnect.toNanos());
     }
 
-    Pace membershipPace() {
+    ProbeTiming membershipPace() {
         long probe = timers.probe().toNanos();
-        return new Pace(probe, probe * 2 / 5, SUSPICION, timers.forget().toNanos());
+        return new ProbeTiming(probe, probe * 2 / 5, SUSPICION, timers.forget().toNanos());
     }
 
-    AntiEntropy.Pace antiEntropyPace() {
-        return new AntiEntropy.Pace(
+    AntiEntropy.DigestTiming antiEntropyPace() {
+        return new AntiEntropy.DigestTiming(
                 interval.toNanos(), longestInterval.toNanos(), timers.silence().toNanos());
     }
 

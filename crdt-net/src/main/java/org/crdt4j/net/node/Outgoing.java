@@ -2,13 +2,13 @@
 package org.crdt4j.net.node;
 
 import java.util.Iterator;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 
 /** The next item to write to a connection. */
 sealed interface Outgoing {
 
     /** A message that is ready. */
-    record Ready(Message message) implements Outgoing {}
+    record Ready(LinkMessage message) implements Outgoing {}
 
     /** The replica's digest, to be created now. */
     record Digest() implements Outgoing {}

@@ -13,8 +13,8 @@ import org.crdt4j.net.membership.Quarantine;
 import org.crdt4j.net.membership.Roster;
 import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
 
@@ -160,18 +160,18 @@ final class Peers {
     // --- messages
 
     /** Processes a message if it concerns members or the dissemination of deltas. Returns whether it did. */
-    boolean received(Link link, Identity peer, Message message, long now) {
+    boolean received(Link link, Identity peer, LinkMessage message, long now) {
         if (members.received(link, peer, message, now)) {
             return true;
         }
-        if (message instanceof Message.Have have) {
+        if (message instanceof LinkMessage.Have have) {
             dissemination.announced(peer.replica(), have.ids(), now);
             outputs.deadlineMoved();
-        } else if (message instanceof Message.Graft graft) {
+        } else if (message instanceof LinkMessage.Graft graft) {
             dissemination.grafted(peer.replica(), graft.id());
-        } else if (message instanceof Message.Reach reach) {
+        } else if (message instanceof LinkMessage.Reach reach) {
             dissemination.reaches(peer.replica(), reach.peers());
-        } else if (message instanceof Message.Prune) {
+        } else if (message instanceof LinkMessage.Prune) {
             dissemination.pruned(peer.replica(), now);
         } else {
             return false;
@@ -304,7 +304,7 @@ final class Peers {
         }
     }
 
-    private boolean send(ReplicaId to, Message message) {
+    private boolean send(ReplicaId to, LinkMessage message) {
         Link link = roster.link(to);
         if (link == null || !link.say(message)) {
             return false;

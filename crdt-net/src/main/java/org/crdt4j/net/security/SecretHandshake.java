@@ -8,8 +8,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.net.message.Frame;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Handshake;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Handshake;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ public final class SecretHandshake {
      *
      * @return the message
      */
-    public Message begin() {
+    public LinkMessage begin() {
         return new Handshake(Handshake.Step.CHALLENGE, hello);
     }
 
@@ -87,7 +87,7 @@ public final class SecretHandshake {
      * @return the reply; null if there is none
      * @throws RefusedException if the other side does not know a secret, or violates the protocol
      */
-    public @Nullable Message received(Message message) throws RefusedException {
+    public @Nullable LinkMessage received(LinkMessage message) throws RefusedException {
         if (!(message instanceof Handshake handshake)) {
             throw new RefusedException(
                     RejectReason.UNPROTECTED,

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  */
 public final class InMemoryNetwork {
     private final Lock lock = new ReentrantLock();
-    private final Map<PeerAddress, Door> doors = new HashMap<>();
+    private final Map<PeerAddress, InMemoryEndpoint> doors = new HashMap<>();
     private final RandomGenerator random;
     private int lastPort;
     private double loss;
@@ -69,7 +69,7 @@ public final class InMemoryNetwork {
             if (doors.containsKey(address)) {
                 throw new BindException("cannot listen on " + address + ": the address is in use");
             }
-            Door door = new Door(this, address);
+            InMemoryEndpoint door = new InMemoryEndpoint(this, address);
             doors.put(address, door);
             return door;
         } finally {
@@ -80,14 +80,14 @@ public final class InMemoryNetwork {
     Transport.Connection connect(PeerAddress address) throws IOException {
         lock.lock();
         try {
-            Door door = doors.get(address);
+            InMemoryEndpoint door = doors.get(address);
             if (door == null) {
                 throw new ConnectException("no node listens on " + address);
             }
             Pipe there = new Pipe();
             Pipe back = new Pipe();
-            door.arrive(new Line(this, new PeerAddress("dialer", ++lastPort), there, back));
-            return new Line(this, address, back, there);
+            door.arrive(new InMemoryConnection(this, new PeerAddress("dialer", ++lastPort), there, back));
+            return new InMemoryConnection(this, address, back, there);
         } finally {
             lock.unlock();
         }
@@ -102,7 +102,7 @@ public final class InMemoryNetwork {
         }
     }
 
-    private void close(Door door) {
+    private void close(InMemoryEndpoint door) {
         lock.lock();
         try {
             doors.remove(door.address, door);
@@ -111,20 +111,20 @@ public final class InMemoryNetwork {
         }
     }
 
-    private static final class Door implements Transport.Endpoint {
+    private static final class InMemoryEndpoint implements Transport.Endpoint {
         private final InMemoryNetwork network;
         private final PeerAddress address;
         private final Lock lock = new ReentrantLock();
         private final Condition arrival = lock.newCondition();
-        private final Deque<Line> waiting = new ArrayDeque<>();
+        private final Deque<InMemoryConnection> waiting = new ArrayDeque<>();
         private boolean closed;
 
-        Door(InMemoryNetwork network, PeerAddress address) {
+        InMemoryEndpoint(InMemoryNetwork network, PeerAddress address) {
             this.network = network;
             this.address = address;
         }
 
-        void arrive(Line line) {
+        void arrive(InMemoryConnection line) {
             lock.lock();
             try {
                 waiting.add(line);
@@ -161,7 +161,7 @@ public final class InMemoryNetwork {
             lock.lock();
             try {
                 closed = true;
-                waiting.forEach(Line::close);
+                waiting.forEach(InMemoryConnection::close);
                 waiting.clear();
                 arrival.signalAll();
             } finally {
@@ -170,7 +170,7 @@ public final class InMemoryNetwork {
         }
     }
 
-    private record Line(InMemoryNetwork network, PeerAddress remote, Pipe in, Pipe out)
+    private record InMemoryConnection(InMemoryNetwork network, PeerAddress remote, Pipe in, Pipe out)
             implements Transport.Connection {
 
         @Override

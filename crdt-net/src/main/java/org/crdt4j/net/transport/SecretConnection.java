@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.security.Opener;
@@ -44,7 +44,7 @@ final class SecretConnection implements Transport.Connection {
             shakeHands(handshake);
         } catch (RefusedException e) {
             // In plain text, like the rest of the handshake, because there are no keys yet.
-            send(new Message.Reject(e.reason()));
+            send(new LinkMessage.Reject(e.reason()));
             carrier.finish();
             throw AuthenticationException.here(e.reason(), e.getMessage(), e);
         }
@@ -58,17 +58,17 @@ final class SecretConnection implements Transport.Connection {
         FrameDecoder decoder = new FrameDecoder(STEP_LIMIT);
         byte[] piece = new byte[STEP_LIMIT];
         while (!handshake.isDone()) {
-            Message message = decoder.next();
+            LinkMessage message = decoder.next();
             if (message == null) {
                 int count = carrier.read(piece);
                 if (count < 0) {
                     throw new RefusedException(RejectReason.TRUNCATED, "the connection ended within the handshake");
                 }
                 decoder.feed(piece, 0, count);
-            } else if (message instanceof Message.Reject reject) {
+            } else if (message instanceof LinkMessage.Reject reject) {
                 throw AuthenticationException.there(reject.reason(), meaning(reject.reason()), null);
             } else {
-                Message reply = handshake.received(message);
+                LinkMessage reply = handshake.received(message);
                 if (reply != null) {
                     send(reply);
                 }
@@ -89,7 +89,7 @@ final class SecretConnection implements Transport.Connection {
         };
     }
 
-    private void send(Message message) throws IOException {
+    private void send(LinkMessage message) throws IOException {
         byte[] frame = Frame.encode(message);
         carrier.write(frame, 0, frame.length);
     }

@@ -38,7 +38,7 @@ public final class SecretTransport implements Transport {
 
     @Override
     public Endpoint bind(PeerAddress address) throws IOException {
-        return new Door(this, carrier.bind(address));
+        return new SecretEndpoint(this, carrier.bind(address));
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class SecretTransport implements Transport {
         carrier.check(address);
     }
 
-    private record Door(SecretTransport transport, Endpoint carrier) implements Endpoint {
+    private record SecretEndpoint(SecretTransport transport, Endpoint carrier) implements Endpoint {
 
         @Override
         public PeerAddress address() {

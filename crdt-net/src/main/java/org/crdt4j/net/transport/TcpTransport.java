@@ -62,14 +62,14 @@ public final class TcpTransport implements Transport {
         return listen(address);
     }
 
-    Door listen(PeerAddress address) throws IOException {
+    TcpEndpoint listen(PeerAddress address) throws IOException {
         InetAddress host = resolve(address).get(0);
         ServerSocket socket = new ServerSocket();
         try {
             // A restarted node must get its port back, although connections of its previous run linger.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(host, address.port()), BACKLOG);
-            return new Door(socket, new PeerAddress(address.host(), socket.getLocalPort()));
+            return new TcpEndpoint(socket, new PeerAddress(address.host(), socket.getLocalPort()));
         } catch (IOException e) {
             socket.close();
             throw new IOException("cannot listen on " + address + ": " + e.getMessage(), e);
@@ -82,7 +82,7 @@ public final class TcpTransport implements Transport {
     }
 
     /* Tries the addresses of the host one after the other, each with an equal share of the timeout. */
-    Line dial(PeerAddress address, Duration timeout) throws IOException {
+    TcpConnection dial(PeerAddress address, Duration timeout) throws IOException {
         List<InetAddress> hosts = resolve(address);
         IOException failure = new UnknownHostException(address.host());
         for (InetAddress host : hosts) {
@@ -95,11 +95,11 @@ public final class TcpTransport implements Transport {
         throw failure;
     }
 
-    private static Line dial(PeerAddress address, InetAddress host, Duration timeout) throws IOException {
+    private static TcpConnection dial(PeerAddress address, InetAddress host, Duration timeout) throws IOException {
         Socket socket = new Socket();
         try {
             socket.connect(new InetSocketAddress(host, address.port()), millis(timeout));
-            return new Line(socket, address);
+            return new TcpConnection(socket, address);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -153,13 +153,13 @@ public final class TcpTransport implements Transport {
                 + "Use tls() or secret(), or 127.0.0.1, or call insecure() if you trust every process of that network";
     }
 
-    record Door(ServerSocket socket, PeerAddress address) implements Endpoint {
+    record TcpEndpoint(ServerSocket socket, PeerAddress address) implements Endpoint {
 
         @Override
-        public Line accept() throws IOException {
+        public TcpConnection accept() throws IOException {
             Socket accepted = socket.accept();
             try {
-                return new Line(
+                return new TcpConnection(
                         accepted, new PeerAddress(accepted.getInetAddress().getHostAddress(), accepted.getPort()));
             } catch (IOException e) {
                 accepted.close();
@@ -173,13 +173,13 @@ public final class TcpTransport implements Transport {
         }
     }
 
-    static final class Line implements Connection {
+    static final class TcpConnection implements Connection {
         private final Socket socket;
         private final InputStream in;
         private final OutputStream out;
         private final PeerAddress remote;
 
-        Line(Socket socket, PeerAddress remote) throws IOException {
+        TcpConnection(Socket socket, PeerAddress remote) throws IOException {
             this.socket = socket;
             this.remote = remote;
             // Otherwise a small delta waits for the acknowledgement of the previous one, up to 40 ms.

@@ -36,14 +36,14 @@ final class TlsConnection implements Transport.Connection {
 
     private final SSLContext context;
     private final LongSupplier clock;
-    private final TcpTransport.Line line;
+    private final TcpTransport.TcpConnection line;
     private final boolean dialed;
     private volatile @Nullable SSLSocket tls;
 
     /** The session of the accepting side, kept because a socket no longer has one after a failed handshake. */
     private volatile @Nullable SSLSession begun;
 
-    TlsConnection(SSLContext context, LongSupplier clock, TcpTransport.Line line, boolean dialed) {
+    TlsConnection(SSLContext context, LongSupplier clock, TcpTransport.TcpConnection line, boolean dialed) {
         this.context = context;
         this.clock = clock;
         this.line = line;

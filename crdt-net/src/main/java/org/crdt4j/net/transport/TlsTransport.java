@@ -41,7 +41,7 @@ public final class TlsTransport implements Transport {
 
     @Override
     public Endpoint bind(PeerAddress address) throws IOException {
-        return new Door(this, wires.listen(address));
+        return new TlsEndpoint(this, wires.listen(address));
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class TlsTransport implements Transport {
     @Override
     public void check(PeerAddress address) {}
 
-    private record Door(TlsTransport transport, TcpTransport.Door wires) implements Endpoint {
+    private record TlsEndpoint(TlsTransport transport, TcpTransport.TcpEndpoint wires) implements Endpoint {
 
         @Override
         public PeerAddress address() {

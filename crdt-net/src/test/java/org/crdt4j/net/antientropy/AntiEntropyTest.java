@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.antientropy.AntiEntropy.Pace;
+import org.crdt4j.net.antientropy.AntiEntropy.DigestTiming;
 import org.junit.jupiter.api.Test;
 
 final class AntiEntropyTest {
-    private static final Pace PACE = new Pace(1000, 10_000, 5000);
+    private static final DigestTiming PACE = new DigestTiming(1000, 10_000, 5000);
 
     private final Set<ReplicaId> busy = new HashSet<>();
     private final AntiEntropy antiEntropy = new AntiEntropy(PACE, new Random(1), busy::contains, 0);
@@ -145,7 +145,7 @@ final class AntiEntropyTest {
 
     @Test
     void peerThatSaysTheSameOftenBeforeItAnswers_isAskedAgainAfterAnInterval_untilItsAnswerComes() {
-        var often = new AntiEntropy(new Pace(10, 10_000, 5000), new Random(1), busy::contains, 0);
+        var often = new AntiEntropy(new DigestTiming(10, 10_000, 5000), new Random(1), busy::contains, 0);
         ReplicaId slow = ReplicaId.of(1);
         often.linked(slow, 0);
         List<Long> asked = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.dissemination.Outbox.Capacity;
 import org.crdt4j.net.dissemination.Outbox.Item;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.replica.Reaction;
 import org.junit.jupiter.api.Test;
 
@@ -384,7 +384,7 @@ final class DisseminationTest extends ThreePeers {
 
     @Test
     void have_isNeitherEmptyNorEndless() {
-        assertThrows(IllegalArgumentException.class, () -> new Message.Have(List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new LinkMessage.Have(List.of()));
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.message.Rumour;
 
@@ -35,7 +35,7 @@ public final class FrameTarget {
         try {
             for (int start = 1; start < input.length; start += piece) {
                 decoder.feed(input, start, Math.min(piece, input.length - start));
-                for (Message message = decoder.next(); message != null; message = decoder.next()) {
+                for (LinkMessage message = decoder.next(); message != null; message = decoder.next()) {
                     decoder.limit(Frame.LIMIT);
                     checkSaidAgain(message);
                 }
@@ -49,11 +49,11 @@ public final class FrameTarget {
     }
 
     /* A message that can be read can be written, and read again with the same result. */
-    private static void checkSaidAgain(Message message) throws RefusedException {
+    private static void checkSaidAgain(LinkMessage message) throws RefusedException {
         byte[] frame = Frame.encode(message);
         FrameDecoder decoder = new FrameDecoder(Frame.LIMIT);
         decoder.feed(frame, 0, frame.length);
-        Message again = decoder.next();
+        LinkMessage again = decoder.next();
         if (again == null || !Arrays.equals(frame, Frame.encode(again))) {
             throw new IllegalStateException(message + " is read back as " + again);
         }
@@ -64,17 +64,17 @@ public final class FrameTarget {
         Identity identity = new Identity("crdt4j", ReplicaId.of(7), "seven", 5);
         Rumour rumour = new Rumour(ReplicaId.of(8), "eight", "127.0.0.1:7400", 3, MemberState.ALIVE, null);
         Rumour doubt = rumour.suspectedBy(ReplicaId.of(9));
-        List<Message> messages = List.of(
-                new Message.Hello(Frame.VERSION, identity, 1),
-                new Message.HelloAck(Frame.VERSION, identity, 1),
-                new Message.Ping(1),
-                new Message.PingRequest(1, ReplicaId.of(8)),
-                new Message.Rumours(Message.Rumours.Purpose.TABLE, 1, List.of(rumour, doubt)),
-                new Message.Have(List.of(1L, 2L)),
-                new Message.Handshake(Message.Handshake.Step.PROOF, new byte[64]),
-                new Message.Data(Message.Data.Kind.PUSH, new byte[20]));
+        List<LinkMessage> messages = List.of(
+                new LinkMessage.Hello(Frame.VERSION, identity, 1),
+                new LinkMessage.HelloAck(Frame.VERSION, identity, 1),
+                new LinkMessage.Ping(1),
+                new LinkMessage.PingRequest(1, ReplicaId.of(8)),
+                new LinkMessage.Rumours(LinkMessage.Rumours.Purpose.TABLE, 1, List.of(rumour, doubt)),
+                new LinkMessage.Have(List.of(1L, 2L)),
+                new LinkMessage.Handshake(LinkMessage.Handshake.Step.PROOF, new byte[64]),
+                new LinkMessage.Data(LinkMessage.Data.Kind.PUSH, new byte[20]));
         List<byte[]> seeds = new ArrayList<>();
-        for (Message message : messages) {
+        for (LinkMessage message : messages) {
             byte[] frame = Frame.encode(message);
             byte[] seed = new byte[1 + 2 * frame.length];
             seed[0] = 99;

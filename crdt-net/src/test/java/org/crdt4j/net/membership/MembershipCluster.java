@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.Rumour;
 
 /**
@@ -22,7 +22,7 @@ import org.crdt4j.net.message.Rumour;
  */
 final class MembershipCluster {
     static final long MILLI = 1_000_000;
-    static final Pace PACE = new Pace(500 * MILLI, 200 * MILLI, 3, 600_000 * MILLI);
+    static final ProbeTiming PACE = new ProbeTiming(500 * MILLI, 200 * MILLI, 3, 600_000 * MILLI);
 
     private record Event(long time, long number, Runnable action) implements Comparable<Event> {
         @Override
@@ -36,7 +36,7 @@ final class MembershipCluster {
     final class Node {
         final ReplicaId id;
         final Membership membership;
-        final List<Finding.Changed> changes = new ArrayList<>();
+        final List<MembershipEvent.Changed> changes = new ArrayList<>();
         int side;
         long slowness;
         boolean up = true;
@@ -54,10 +54,10 @@ final class MembershipCluster {
         }
 
         void settle() {
-            for (Finding finding : membership.take()) {
-                if (finding instanceof Finding.Send send) {
+            for (MembershipEvent finding : membership.take()) {
+                if (finding instanceof MembershipEvent.Send send) {
                     post(this, nodes.get(send.to()), send.message());
-                } else if (finding instanceof Finding.Changed changed) {
+                } else if (finding instanceof MembershipEvent.Changed changed) {
                     changes.add(changed);
                     note(this, changed);
                 }
@@ -77,20 +77,20 @@ final class MembershipCluster {
             }
         }
 
-        private void take(Node from, Message message) {
+        private void take(Node from, LinkMessage message) {
             if (!up || from.side != side) {
                 return;
             }
             membership.heard(from.id, now);
-            if (message instanceof Message.Ping ping) {
-                post(this, from, new Message.Pong(ping.token()));
-            } else if (message instanceof Message.Pong pong) {
+            if (message instanceof LinkMessage.Ping ping) {
+                post(this, from, new LinkMessage.Pong(ping.token()));
+            } else if (message instanceof LinkMessage.Pong pong) {
                 membership.answered(from.id, pong.token());
-            } else if (message instanceof Message.PingRequest request) {
+            } else if (message instanceof LinkMessage.PingRequest request) {
                 membership.asked(from.id, request, now);
-            } else if (message instanceof Message.Nack nack) {
+            } else if (message instanceof LinkMessage.Nack nack) {
                 membership.refused(nack.token());
-            } else if (message instanceof Message.Rumours rumours) {
+            } else if (message instanceof LinkMessage.Rumours rumours) {
                 membership.told(from.id, rumours, now);
             }
             settle();
@@ -102,7 +102,7 @@ final class MembershipCluster {
     private final StringBuilder trace = new StringBuilder();
     private long eventNumber;
     final TreeMap<ReplicaId, Node> nodes = new TreeMap<>();
-    Pace pace = PACE;
+    ProbeTiming pace = PACE;
     int limit = 1000;
     long now;
     double loss;
@@ -111,7 +111,7 @@ final class MembershipCluster {
     final Set<Set<Long>> cut = new HashSet<>();
 
     /** Decides whether a message is sent, to simulate a faulty implementation. */
-    BiPredicate<ReplicaId, Message> fault = (from, message) -> true;
+    BiPredicate<ReplicaId, LinkMessage> fault = (from, message) -> true;
 
     long messages;
 
@@ -202,7 +202,7 @@ final class MembershipCluster {
         return trace.toString();
     }
 
-    private void note(Node node, Finding.Changed changed) {
+    private void note(Node node, MembershipEvent.Changed changed) {
         trace.append(now)
                 .append(' ')
                 .append(node.id.id())
@@ -211,7 +211,7 @@ final class MembershipCluster {
                 .append('\n');
     }
 
-    private void post(Node from, Node to, Message message) {
+    private void post(Node from, Node to, LinkMessage message) {
         messages++;
         boolean lost = random.nextDouble() < loss
                 || (to != null && cut.contains(pair(from, to)))

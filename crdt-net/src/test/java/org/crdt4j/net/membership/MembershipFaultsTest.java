@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.MembershipCluster.Node;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -40,11 +40,11 @@ final class MembershipFaultsTest {
         PINGS_NOT_ANSWERED,
         REFUSALS_NOT_SENT;
 
-        boolean swallows(ReplicaId from, Message message) {
+        boolean swallows(ReplicaId from, LinkMessage message) {
             return switch (this) {
-                case NO_HELP_ASKED -> message instanceof Message.PingRequest;
-                case PINGS_NOT_ANSWERED -> message instanceof Message.Pong;
-                case REFUSALS_NOT_SENT -> message instanceof Message.Nack;
+                case NO_HELP_ASKED -> message instanceof LinkMessage.PingRequest;
+                case PINGS_NOT_ANSWERED -> message instanceof LinkMessage.Pong;
+                case REFUSALS_NOT_SENT -> message instanceof LinkMessage.Nack;
                 default ->
                     message instanceof Rumours rumours
                             && !rumours.rumours().isEmpty()

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.MembershipCluster.Node;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.reason.RejectReason;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,8 @@ final class MembershipTest {
 
     private static RejectReason refusal(Membership membership) {
         return membership.take().stream()
-                .filter(finding -> finding instanceof Finding.Refused)
-                .map(finding -> ((Finding.Refused) finding).reason())
+                .filter(finding -> finding instanceof MembershipEvent.Refused)
+                .map(finding -> ((MembershipEvent.Refused) finding).reason())
                 .findFirst()
                 .orElse(null);
     }
@@ -194,7 +194,7 @@ final class MembershipTest {
 
     @Test
     void goneMember_isForgottenInTheEnd() {
-        cluster.pace = new Pace(500 * MembershipCluster.MILLI, 200 * MembershipCluster.MILLI, 3, LONG.toNanos());
+        cluster.pace = new ProbeTiming(500 * MembershipCluster.MILLI, 200 * MembershipCluster.MILLI, 3, LONG.toNanos());
         List<Node> nodes = settledMesh(3);
         nodes.get(2).up = false;
         cluster.run(Duration.ofSeconds(20));
@@ -274,7 +274,7 @@ final class MembershipTest {
     void incarnationOutOfReach_isRefused() {
         List<Node> nodes = settledMesh(3);
         Membership mine = nodes.get(0).membership;
-        for (long absurd : new long[] {Beliefs.JUMP + 1, Beliefs.CEILING + 1, Long.MAX_VALUE}) {
+        for (long absurd : new long[] {MembershipView.JUMP + 1, MembershipView.CEILING + 1, Long.MAX_VALUE}) {
             for (Node target : nodes) {
                 mine.told(
                         nodes.get(1).id,
@@ -282,7 +282,7 @@ final class MembershipTest {
                         cluster.now);
                 RejectReason reason = refusal(mine);
                 // A peer may report any plausible state about itself: it can only harm itself.
-                boolean ofItself = target == nodes.get(1) && absurd <= Beliefs.CEILING;
+                boolean ofItself = target == nodes.get(1) && absurd <= MembershipView.CEILING;
                 assertEquals(ofItself ? null : RejectReason.ABSURD_RUMOUR, reason, target.id + " " + absurd);
             }
         }
@@ -293,13 +293,13 @@ final class MembershipTest {
     void incarnationAtItsLimit_canStillBeRefuted() {
         List<Node> nodes = settledMesh(3);
         Node victim = nodes.get(2);
-        tell(nodes.get(1), nodes.get(0), about(victim, Beliefs.JUMP, MemberState.SUSPECT, nodes.get(1)));
+        tell(nodes.get(1), nodes.get(0), about(victim, MembershipView.JUMP, MemberState.SUSPECT, nodes.get(1)));
         assertTrue(cluster.runUntil(() -> cluster.everybodyBelieves(victim, MemberState.ALIVE), Duration.ofSeconds(3)));
-        assertEquals(Beliefs.JUMP + 1, victim.membership.self().incarnation());
+        assertEquals(MembershipView.JUMP + 1, victim.membership.self().incarnation());
     }
 
     @Test
-    void hearsay_cannotRenameNorBuryAMemberThatTalks() {
+    void gossip_cannotRenameNorBuryAMemberThatTalks() {
         List<Node> nodes = settledMesh(4);
         Node victim = nodes.get(3);
         Rumour renamed = new Rumour(victim.id, "somebody else", "evil:1", 7, MemberState.ALIVE, null);
@@ -320,7 +320,7 @@ final class MembershipTest {
     @Test
     void liesAboutAStranger_areForgottenWhenItComes() {
         List<Node> nodes = settledMesh(3);
-        Rumour lie = new Rumour(ReplicaId.of(9), "n9", "evil:1", Beliefs.CEILING, MemberState.ALIVE, null);
+        Rumour lie = new Rumour(ReplicaId.of(9), "n9", "evil:1", MembershipView.CEILING, MemberState.ALIVE, null);
         tell(nodes.get(1), nodes.get(0), lie);
         Node stranger = cluster.add(9);
         nodes.forEach(node -> cluster.link(stranger, node));
@@ -369,8 +369,8 @@ final class MembershipTest {
 
     @Test
     void pace_leavesTimeToAnswer() {
-        assertThrows(IllegalArgumentException.class, () -> new Pace(100, 60, 3, 1000));
-        assertThrows(IllegalArgumentException.class, () -> new Pace(100, 0, 3, 1000));
-        assertThrows(IllegalArgumentException.class, () -> new Pace(100, 50, 0, 1000));
+        assertThrows(IllegalArgumentException.class, () -> new ProbeTiming(100, 60, 3, 1000));
+        assertThrows(IllegalArgumentException.class, () -> new ProbeTiming(100, 0, 3, 1000));
+        assertThrows(IllegalArgumentException.class, () -> new ProbeTiming(100, 50, 0, 1000));
     }
 }

@@ -10,13 +10,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.membership.Seeds.Pace;
+import org.crdt4j.net.membership.Seeds.Backoff;
 import org.junit.jupiter.api.Test;
 
 final class SeedsTest {
     private static final ReplicaId PEER = ReplicaId.of(5);
 
-    private final Seeds<String> seeds = new Seeds<>(List.of("x", "y"), new Pace(10, 100), new Random(1), 0);
+    private final Seeds<String> seeds = new Seeds<>(List.of("x", "y"), new Backoff(10, 100), new Random(1), 0);
 
     @Test
     void all_areDueOnceAtTheBeginning() {

@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,23 +29,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FrameTest {
     private static final Identity IDENTITY = new Identity("lager", new ReplicaId(-7, 3), "Süd", 0x1234_5678_9ABCL);
 
-    static Stream<Message> messages() {
+    static Stream<LinkMessage> messages() {
         return Stream.of(
-                new Message.Hello(1, IDENTITY, 42),
-                new Message.Hello(200, new Identity("", ReplicaId.of(0), "", 0), Long.MIN_VALUE),
-                new Message.HelloAck(1, IDENTITY, -1),
-                new Message.Ping(Long.MIN_VALUE),
-                new Message.Pong(77),
-                new Message.PingRequest(-3, new ReplicaId(-7, 3)),
-                new Message.Nack(Long.MAX_VALUE),
-                new Message.Have(List.of(1L, -1L, Long.MIN_VALUE)),
-                new Message.Graft(-5),
-                new Message.Prune(),
-                new Message.Reach(List.of()),
-                new Message.Reach(List.of(new ReplicaId(-7, 3), ReplicaId.of(1))),
-                new Message.Rumours(Message.Rumours.Purpose.CHECK, -1, List.of()),
-                new Message.Rumours(
-                        Message.Rumours.Purpose.NEWS,
+                new LinkMessage.Hello(1, IDENTITY, 42),
+                new LinkMessage.Hello(200, new Identity("", ReplicaId.of(0), "", 0), Long.MIN_VALUE),
+                new LinkMessage.HelloAck(1, IDENTITY, -1),
+                new LinkMessage.Ping(Long.MIN_VALUE),
+                new LinkMessage.Pong(77),
+                new LinkMessage.PingRequest(-3, new ReplicaId(-7, 3)),
+                new LinkMessage.Nack(Long.MAX_VALUE),
+                new LinkMessage.Have(List.of(1L, -1L, Long.MIN_VALUE)),
+                new LinkMessage.Graft(-5),
+                new LinkMessage.Prune(),
+                new LinkMessage.Reach(List.of()),
+                new LinkMessage.Reach(List.of(new ReplicaId(-7, 3), ReplicaId.of(1))),
+                new LinkMessage.Rumours(LinkMessage.Rumours.Purpose.CHECK, -1, List.of()),
+                new LinkMessage.Rumours(
+                        LinkMessage.Rumours.Purpose.NEWS,
                         0,
                         List.of(
                                 new Rumour(ReplicaId.of(1), "a", "h:1", 0, MemberState.ALIVE, null),
@@ -53,9 +53,9 @@ final class FrameTest {
                                         ReplicaId.of(2), "Süd", "[::1]:1", 7, MemberState.SUSPECT, new ReplicaId(9, 9)),
                                 new Rumour(ReplicaId.of(3), "", "", Long.MAX_VALUE, MemberState.DEAD, null),
                                 new Rumour(ReplicaId.of(4), "", ":7", 1, MemberState.LEFT, null))),
-                new Message.Ack(200),
-                new Message.Bye(),
-                new Message.Reject(RejectReason.WRONG_CLUSTER),
+                new LinkMessage.Ack(200),
+                new LinkMessage.Bye(),
+                new LinkMessage.Reject(RejectReason.WRONG_CLUSTER),
                 new Data(Data.Kind.FRAGMENT, new byte[] {9}),
                 new Data(Data.Kind.PUSH, new byte[] {1, 2, 3}),
                 new Data(Data.Kind.DIGEST, new byte[5000]),
@@ -65,7 +65,7 @@ final class FrameTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void message_survivesTheWire(Message message) throws RefusedException {
+    void message_survivesTheWire(LinkMessage message) throws RefusedException {
         FrameDecoder decoder = new FrameDecoder(Frame.LIMIT);
         byte[] frame = Frame.encode(message);
         decoder.feed(frame, 0, frame.length);
@@ -76,21 +76,21 @@ final class FrameTest {
 
     @Test
     void frame_hasTheseBytes() {
-        String hello = HexFormat.of().formatHex(Frame.encode(new Message.Hello(1, IDENTITY, 42)));
+        String hello = HexFormat.of().formatHex(Frame.encode(new LinkMessage.Hello(1, IDENTITY, 42)));
         assertEquals(
                 "c4d40101" + "00000028" + "0638070a" + "01" + "056c61676572" + "fffffffffffffff9" + "00000003"
                         + "0453c3bc64" + "0000123456789abc" + "000000000000002a",
                 hello);
-        assertEquals("c4d40109000000002710546c", HexFormat.of().formatHex(Frame.encode(new Message.Bye())));
+        assertEquals("c4d40109000000002710546c", HexFormat.of().formatHex(Frame.encode(new LinkMessage.Bye())));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 11, 12, 13, 1000, 1 << 20})
     void stream_isCutAnywhere(int piece) throws RefusedException {
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
-        List<Message> sent = messages().toList();
+        List<LinkMessage> sent = messages().toList();
         sent.forEach(message -> stream.writeBytes(Frame.encode(message)));
-        List<Message> received = decode(stream.toByteArray(), piece);
+        List<LinkMessage> received = decode(stream.toByteArray(), piece);
         assertEquals(sent.size(), received.size());
         for (int i = 0; i < sent.size(); i++) {
             assertSame(sent.get(i), received.get(i));
@@ -99,7 +99,7 @@ final class FrameTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void everyFlippedBit_isFound(Message message) {
+    void everyFlippedBit_isFound(LinkMessage message) {
         byte[] frame = Frame.encode(message);
         for (int bit = 0; bit < 8 * Math.min(frame.length, 200); bit++) {
             byte[] damaged = frame.clone();
@@ -148,7 +148,7 @@ final class FrameTest {
     void buffer_staysSmallAfterALargeFrame() throws RefusedException {
         FrameDecoder decoder = new FrameDecoder(Frame.LIMIT);
         byte[] large = Frame.encode(new Data(Data.Kind.PUSH, new byte[1_000_000]));
-        byte[] small = Frame.encode(new Message.Bye());
+        byte[] small = Frame.encode(new LinkMessage.Bye());
         decoder.feed(large, 0, large.length);
         assertNotNull(decoder.next());
         decoder.feed(small, 0, small.length);
@@ -159,7 +159,7 @@ final class FrameTest {
     @Test
     void raisedLimit_appliesToTheNextFrame() throws RefusedException {
         FrameDecoder decoder = new FrameDecoder(Frame.GREETING_LIMIT);
-        byte[] hello = Frame.encode(new Message.Hello(1, IDENTITY, 1));
+        byte[] hello = Frame.encode(new LinkMessage.Hello(1, IDENTITY, 1));
         byte[] large = Frame.encode(new Data(Data.Kind.PUSH, new byte[20_000]));
         decoder.feed(hello, 0, hello.length);
         decoder.feed(large, 0, large.length);
@@ -310,12 +310,12 @@ final class FrameTest {
         assertTrue(count <= 1 << 14, () -> "an array of one byte takes some 24 bytes and a reference");
     }
 
-    private static List<Message> decode(byte[] bytes, int piece) throws RefusedException {
+    private static List<LinkMessage> decode(byte[] bytes, int piece) throws RefusedException {
         FrameDecoder decoder = new FrameDecoder(Frame.LIMIT);
-        List<Message> messages = new ArrayList<>();
+        List<LinkMessage> messages = new ArrayList<>();
         for (int start = 0; start < bytes.length; start += piece) {
             decoder.feed(bytes, start, Math.min(piece, bytes.length - start));
-            for (Message message = decoder.next(); message != null; message = decoder.next()) {
+            for (LinkMessage message = decoder.next(); message != null; message = decoder.next()) {
                 messages.add(message);
             }
         }
@@ -328,7 +328,7 @@ final class FrameTest {
         assertEquals(reason, refusal.reason(), refusal.getMessage());
     }
 
-    private static void assertSame(Message expected, Message actual) {
+    private static void assertSame(LinkMessage expected, LinkMessage actual) {
         if (expected instanceof Data data && actual instanceof Data other) {
             assertEquals(data.kind(), other.kind());
             assertArrayEquals(data.body(), other.body());

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 import org.crdt4j.net.message.Frame;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 
 /** Bytes that a peer must not send after its greeting, and the reason for which each is refused. */
@@ -21,9 +21,9 @@ enum Attack {
     ZERO_LENGTH(RejectReason.MALFORMED, frame(3, "")),
     UNKNOWN_TYPE(RejectReason.MALFORMED, frame(99, "")),
     SHORT_PING(RejectReason.MALFORMED, frame(7, "0000")),
-    SECOND_GREETING(RejectReason.UNEXPECTED, Frame.encode(new Message.Hello(1, RawPeer.identity(66), 1))),
-    ANSWER_TO_NO_GREETING(RejectReason.UNEXPECTED, Frame.encode(new Message.HelloAck(1, RawPeer.identity(66), 1))),
-    ACKNOWLEDGES_NOTHING(RejectReason.UNEXPECTED, Frame.encode(new Message.Ack(1))),
+    SECOND_GREETING(RejectReason.UNEXPECTED, Frame.encode(new LinkMessage.Hello(1, RawPeer.identity(66), 1))),
+    ANSWER_TO_NO_GREETING(RejectReason.UNEXPECTED, Frame.encode(new LinkMessage.HelloAck(1, RawPeer.identity(66), 1))),
+    ACKNOWLEDGES_NOTHING(RejectReason.UNEXPECTED, Frame.encode(new LinkMessage.Ack(1))),
     DAMAGED_DATA(RejectReason.CORRUPT_DATA, data("nonsense")),
     FINDS_A_DEFECT(RejectReason.INTERNAL, data("X "));
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.replica.Reaction;
 import org.junit.jupiter.api.Test;

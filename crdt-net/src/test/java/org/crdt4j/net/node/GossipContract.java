@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
@@ -289,7 +289,7 @@ abstract class GossipContract extends LiveNodes {
             }
             assertTrue(node.stats().collapses() > 0);
             int pushes = 0;
-            Message message = slow.receive();
+            LinkMessage message = slow.receive();
             while (!(message instanceof Data data && data.kind() == Data.Kind.DIGEST)) {
                 pushes++;
                 message = slow.receive();
@@ -330,8 +330,8 @@ abstract class GossipContract extends LiveNodes {
             start(builder(new FakeReplica(3)).seeds(door.address().toString()));
             for (int i = 0; i < 3; i++) {
                 try (RawPeer liar = new RawPeer(door.accept())) {
-                    assertEquals(Message.Hello.class, liar.receive().getClass());
-                    liar.send(new Message.Reject(RejectReason.SELF));
+                    assertEquals(LinkMessage.Hello.class, liar.receive().getClass());
+                    liar.send(new LinkMessage.Reject(RejectReason.SELF));
                     liar.awaitEnd();
                 }
             }
@@ -360,13 +360,13 @@ abstract class GossipContract extends LiveNodes {
                     .listener(dialer)
                     .seeds(door.address().toString()));
             try (RawPeer wrong = new RawPeer(door.accept())) {
-                Message.Hello hello = (Message.Hello) wrong.receive();
-                wrong.send(new Message.HelloAck(1, RawPeer.identity(66), hello.attempt() + 1));
+                LinkMessage.Hello hello = (LinkMessage.Hello) wrong.receive();
+                wrong.send(new LinkMessage.HelloAck(1, RawPeer.identity(66), hello.attempt() + 1));
                 assertEquals(RejectReason.UNEXPECTED, wrong.awaitEnd());
             }
             try (RawPeer right = new RawPeer(door.accept())) {
-                Message.Hello hello = (Message.Hello) right.receive();
-                right.send(new Message.HelloAck(1, RawPeer.identity(66), hello.attempt()));
+                LinkMessage.Hello hello = (LinkMessage.Hello) right.receive();
+                right.send(new LinkMessage.HelloAck(1, RawPeer.identity(66), hello.attempt()));
                 assertTrue(dialer.awaitLinked(66, 1));
             }
         }

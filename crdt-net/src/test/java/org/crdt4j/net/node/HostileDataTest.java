@@ -27,8 +27,8 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.message.Frame;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
@@ -245,8 +245,8 @@ final class HostileDataTest extends LiveNodes {
         for (int i = 0; i < 100; i++) {
             send(push);
         }
-        hostile.send(new Message.Ping(1));
-        while (!(hostile.receive() instanceof Message.Pong)) {
+        hostile.send(new LinkMessage.Ping(1));
+        while (!(hostile.receive() instanceof LinkMessage.Pong)) {
             Thread.onSpinWait();
         }
         assertEquals(5, victim.counter("stock").value());

@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 
 /** Bytes that a stranger sends to a node; none of them may have any effect. */
 final class HostileFrames {
@@ -30,9 +30,9 @@ final class HostileFrames {
         return noise;
     }
 
-    private static Message greeting(String cluster, RandomGenerator random) {
+    private static LinkMessage greeting(String cluster, RandomGenerator random) {
         ReplicaId stranger = ReplicaId.of(random.nextLong(1 << 20, 1 << 30));
-        return new Message.Hello(Frame.VERSION, new Identity(cluster, stranger, "stranger", random.nextLong()), 1);
+        return new LinkMessage.Hello(Frame.VERSION, new Identity(cluster, stranger, "stranger", random.nextLong()), 1);
     }
 
     private static byte[] oversize() {

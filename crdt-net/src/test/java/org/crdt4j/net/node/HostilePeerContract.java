@@ -19,8 +19,8 @@ import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
@@ -112,7 +112,7 @@ abstract class HostilePeerContract extends LiveNodes {
     })
     void strangers_areToldWhy(RejectReason reason, int version, String cluster, long id) throws Exception {
         try (RawPeer stranger = RawPeer.dial(transport(), address)) {
-            stranger.send(new Message.Hello(version, new Identity(cluster, ReplicaId.of(id), "x", 5), 1));
+            stranger.send(new LinkMessage.Hello(version, new Identity(cluster, ReplicaId.of(id), "x", 5), 1));
             assertEquals(reason, stranger.awaitEnd());
             assertEquals(1, node.stats().rejects(reason));
         }
@@ -120,7 +120,7 @@ abstract class HostilePeerContract extends LiveNodes {
 
     @Test
     void greetingThatNeverEnds_isDroppedInTime() throws Exception {
-        byte[] hello = Frame.encode(new Message.Hello(1, STRANGER, 1));
+        byte[] hello = Frame.encode(new LinkMessage.Hello(1, STRANGER, 1));
         PeerAddress other =
                 startAnother(new FakeReplica(4), LATE_AT_ONCE, new Events()).address();
         try (RawPeer mute = RawPeer.dial(transport(), other);
@@ -186,7 +186,7 @@ abstract class HostilePeerContract extends LiveNodes {
             }
             RawPeer surplus = RawPeer.dial(transport(), address);
             peers.add(surplus);
-            surplus.send(new Message.Hello(1, STRANGER, 1));
+            surplus.send(new LinkMessage.Hello(1, STRANGER, 1));
             assertEquals(RejectReason.TOO_MANY_PEERS, surplus.awaitEnd());
         } finally {
             for (RawPeer peer : peers) {
@@ -243,7 +243,7 @@ abstract class HostilePeerContract extends LiveNodes {
             assertTrue(events.awaitRejected(RejectReason.ABSURD_RUMOUR, 3));
             hostile.send(rumour(truthful, "replica-2", elsewhere.address().toString(), 9, MemberState.DEAD));
             assertTrue(events.awaitMember(2, MemberState.ALIVE, 10), "it lives to object");
-            hostile.send(new Message.Ping(1));
+            hostile.send(new LinkMessage.Ping(1));
             awaitPong(hostile);
         }
     }
@@ -258,14 +258,14 @@ abstract class HostilePeerContract extends LiveNodes {
             }
             assertTrue(events.awaitRejected(RejectReason.TOO_MANY_MEMBERS, 993));
             assertEquals(10, node.members().size(), "the node, the peer that said nothing of itself, and eight others");
-            hostile.send(new Message.Ping(1));
+            hostile.send(new LinkMessage.Ping(1));
             awaitPong(hostile);
         }
     }
 
-    private static Message rumour(ReplicaId about, String name, String at, long incarnation, MemberState state) {
+    private static LinkMessage rumour(ReplicaId about, String name, String at, long incarnation, MemberState state) {
         Rumour rumour = new Rumour(about, name, at, incarnation, state, null);
-        return new Message.Rumours(Message.Rumours.Purpose.NEWS, 0, List.of(rumour));
+        return new LinkMessage.Rumours(LinkMessage.Rumours.Purpose.NEWS, 0, List.of(rumour));
     }
 
     @Test
@@ -308,8 +308,8 @@ abstract class HostilePeerContract extends LiveNodes {
         NodeTimers timers = PATIENT.withSilence(Duration.ofMillis(100), Duration.ofSeconds(2));
         GossipNode other = startAnother(new FakeReplica(4), timers, seen);
         try (RawPeer dead = RawPeer.greeted(transport(), other.address(), 66)) {
-            Message message = dead.receive();
-            while (!(message instanceof Message.Ping)) {
+            LinkMessage message = dead.receive();
+            while (!(message instanceof LinkMessage.Ping)) {
                 message = dead.receive();
             }
             assertEquals(RejectReason.SILENT, dead.awaitEnd());
@@ -329,7 +329,7 @@ abstract class HostilePeerContract extends LiveNodes {
             boolean up = true;
             while (up) {
                 try {
-                    stuck.send(new Message.Ping(1));
+                    stuck.send(new LinkMessage.Ping(1));
                 } catch (IOException e) {
                     up = false;
                 }
@@ -355,13 +355,13 @@ abstract class HostilePeerContract extends LiveNodes {
                     replica -> replica.received().stream().filter("D "::equals).count() >= 500));
             assertTrue(other.stats().collapses() >= 400, () -> "stats " + other.stats());
             int parts = 0;
-            Message message = greedy.receive();
-            while (!(message instanceof Message.Reject)) {
+            LinkMessage message = greedy.receive();
+            while (!(message instanceof LinkMessage.Reject)) {
                 if (message instanceof Data data && data.kind() == Data.Kind.PART) {
                     parts++;
                 }
-                if (message instanceof Message.Ping ping) {
-                    greedy.send(new Message.Pong(ping.token()));
+                if (message instanceof LinkMessage.Ping ping) {
+                    greedy.send(new LinkMessage.Pong(ping.token()));
                 }
                 message = receiveOrReject(greedy);
             }
@@ -370,11 +370,11 @@ abstract class HostilePeerContract extends LiveNodes {
         }
     }
 
-    private static Message receiveOrReject(RawPeer peer) throws Exception {
+    private static LinkMessage receiveOrReject(RawPeer peer) throws Exception {
         try {
             return peer.receive();
         } catch (IOException | AssertionError e) {
-            return new Message.Reject(RejectReason.STALLED);
+            return new LinkMessage.Reject(RejectReason.STALLED);
         }
     }
 
@@ -387,7 +387,7 @@ abstract class HostilePeerContract extends LiveNodes {
             assertEquals(RejectReason.CORRUPT_DATA, hostile.awaitEnd());
         }
         try (RawPeer again = RawPeer.dial(transport(), address)) {
-            again.send(new Message.Hello(1, STRANGER, 2));
+            again.send(new LinkMessage.Hello(1, STRANGER, 2));
             assertEquals(RejectReason.QUARANTINED, again.awaitEnd());
             assertEquals(1, node.stats().rejects(RejectReason.QUARANTINED));
         }
@@ -407,7 +407,7 @@ abstract class HostilePeerContract extends LiveNodes {
             while (reason == RejectReason.QUARANTINED) {
                 hostile.close();
                 hostile = RawPeer.dial(transport(), other.address());
-                hostile.send(new Message.Hello(1, STRANGER, life));
+                hostile.send(new LinkMessage.Hello(1, STRANGER, life));
                 hostile.send(Attack.data("nonsense"));
                 reason = hostile.awaitEnd();
             }
@@ -429,7 +429,7 @@ abstract class HostilePeerContract extends LiveNodes {
                 RawPeer third = RawPeer.greeted(transport(), other.address(), 68)) {
             for (RawPeer peer : List.of(first, second)) {
                 peer.send(fragment);
-                peer.send(new Message.Ping(1));
+                peer.send(new LinkMessage.Ping(1));
                 awaitPong(peer);
             }
             third.send(fragment);
@@ -438,7 +438,7 @@ abstract class HostilePeerContract extends LiveNodes {
             assertTrue(seen.awaitUnlinked(66, 1));
             try (RawPeer fourth = RawPeer.greeted(transport(), other.address(), 69)) {
                 fourth.send(fragment);
-                fourth.send(new Message.Ping(1));
+                fourth.send(new LinkMessage.Ping(1));
                 awaitPong(fourth);
             }
         }
@@ -446,7 +446,7 @@ abstract class HostilePeerContract extends LiveNodes {
     }
 
     private static void awaitPong(RawPeer peer) throws Exception {
-        while (!(peer.receive() instanceof Message.Pong)) {
+        while (!(peer.receive() instanceof LinkMessage.Pong)) {
             Thread.onSpinWait();
         }
     }

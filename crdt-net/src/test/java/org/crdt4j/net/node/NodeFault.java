@@ -3,7 +3,7 @@ package org.crdt4j.net.node;
 
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.security.Openings;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
@@ -39,15 +39,15 @@ final class RawPeer implements AutoCloseable {
     /** Dials and completes the handshake. */
     static RawPeer greeted(Transport transport, PeerAddress node, long id) throws IOException, RefusedException {
         RawPeer peer = dial(transport, node);
-        peer.send(new Message.Hello(Frame.VERSION, identity(id), 1));
-        assertEquals(Message.HelloAck.class, peer.receive().getClass());
+        peer.send(new LinkMessage.Hello(Frame.VERSION, identity(id), 1));
+        assertEquals(LinkMessage.HelloAck.class, peer.receive().getClass());
         return peer;
     }
 
-    void send(Message message) throws IOException {
-        if (message instanceof Message.Hello hello) {
+    void send(LinkMessage message) throws IOException {
+        if (message instanceof LinkMessage.Hello hello) {
             authenticate(hello.identity());
-        } else if (message instanceof Message.HelloAck ack) {
+        } else if (message instanceof LinkMessage.HelloAck ack) {
             authenticate(ack.identity());
         }
         send(Frame.encode(message));
@@ -71,18 +71,18 @@ final class RawPeer implements AutoCloseable {
     }
 
     /** Returns the next message other than rumours; fails at the end of the connection. */
-    Message receive() throws IOException, RefusedException {
-        Message message = receiveOrEnd();
-        while (message instanceof Message.Rumours) {
+    LinkMessage receive() throws IOException, RefusedException {
+        LinkMessage message = receiveOrEnd();
+        while (message instanceof LinkMessage.Rumours) {
             message = receiveOrEnd();
         }
         assertNotNull(message, "the node has closed the connection");
         return message;
     }
 
-    private @Nullable Message receiveOrEnd() throws IOException, RefusedException {
+    private @Nullable LinkMessage receiveOrEnd() throws IOException, RefusedException {
         authenticate(identity(66));
-        Message message = decoder.next();
+        LinkMessage message = decoder.next();
         while (message == null) {
             int count = connection.read(buffer);
             if (count < 0) {
@@ -99,9 +99,9 @@ final class RawPeer implements AutoCloseable {
     RejectReason awaitEnd() throws RefusedException {
         RejectReason reason = null;
         try {
-            Message message = receiveOrEnd();
+            LinkMessage message = receiveOrEnd();
             while (message != null) {
-                if (message instanceof Message.Reject reject) {
+                if (message instanceof LinkMessage.Reject reject) {
                     reason = reject.reason();
                 }
                 message = receiveOrEnd();

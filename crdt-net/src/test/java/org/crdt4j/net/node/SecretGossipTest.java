@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.concurrent.ThreadFactory;
 import javax.net.ssl.SSLContext;
 import org.crdt4j.net.message.Frame;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.KeyRing;
@@ -109,7 +109,7 @@ final class SecretGossipTest extends LiveNodes {
                     .listener(careful)
                     .seeds(door.address().toString()));
             try (RawPeer liar = new RawPeer(door.accept())) {
-                liar.send(new Message.HelloAck(1, RawPeer.identity(66), 1));
+                liar.send(new LinkMessage.HelloAck(1, RawPeer.identity(66), 1));
                 assertTrue(careful.awaitRejected(RejectReason.UNPROTECTED, 1));
             }
         }
@@ -149,7 +149,7 @@ final class SecretGossipTest extends LiveNodes {
     void identityThatWasNotAnnounced_isRefused() throws Exception {
         try (Transport.Connection connection = knowing(SECRET).connect(address, Duration.ofSeconds(30))) {
             connection.authenticate(Frame.introduction(RawPeer.identity(66)));
-            byte[] hello = Frame.encode(new Message.Hello(1, RawPeer.identity(67), 1));
+            byte[] hello = Frame.encode(new LinkMessage.Hello(1, RawPeer.identity(67), 1));
             connection.write(hello, 0, hello.length);
             assertTrue(events.awaitRejected(RejectReason.WRONG_IDENTITY, 1));
         }
@@ -164,7 +164,7 @@ final class SecretGossipTest extends LiveNodes {
         try (RawPeer slow = RawPeer.dial(network, other.address());
                 RawPeer stopped = RawPeer.dial(network, other.address())) {
             slow.send(new byte[] {(byte) 0xC4, (byte) 0xD4, 1});
-            stopped.send(new Message.Handshake(Message.Handshake.Step.CHALLENGE, someHello()));
+            stopped.send(new LinkMessage.Handshake(LinkMessage.Handshake.Step.CHALLENGE, someHello()));
             assertTrue(hasty.awaitRejected(RejectReason.LATE_HANDSHAKE, 2));
         }
     }

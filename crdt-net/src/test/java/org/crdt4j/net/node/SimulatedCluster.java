@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
-import org.crdt4j.net.message.Message.Rumours;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Rumours;
 import org.crdt4j.net.message.Rumour;
 import org.crdt4j.net.transport.PeerAddress;
 import org.jspecify.annotations.Nullable;
@@ -359,7 +359,7 @@ final class SimulatedCluster<P extends Participant> {
      * Returns an equal message that shares its rumours with earlier ones; otherwise the tables of ten thousand nodes would not fit into
      * memory.
      */
-    Message shared(Message message) {
+    LinkMessage shared(LinkMessage message) {
         if (!(message instanceof Rumours rumours)) {
             return message;
         }

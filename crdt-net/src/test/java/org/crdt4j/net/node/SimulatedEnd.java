@@ -9,7 +9,7 @@ import org.crdt4j.net.security.Openings;
 import org.crdt4j.net.security.Sealer;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a simulated connection; the counterpart of {@link Wire}. */
+/** One end of a simulated connection; the counterpart of {@link ConnectionThreads}. */
 final class SimulatedEnd<P extends Participant> {
     final SimulatedNode<P> node;
     final Link link;

@@ -14,15 +14,15 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Data;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link SimulatedCluster}: takes the place of {@link Driver} and {@link Wire} around the same {@link Engine}. */
+/** A node of a {@link SimulatedCluster}: takes the place of {@link Driver} and {@link ConnectionThreads} around the same {@link Engine}. */
 final class SimulatedNode<P extends Participant> implements NodeListener {
     private final SimulatedCluster<P> cluster;
     final P replica;
@@ -192,7 +192,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         try {
             byte[] opened = end.opening == null ? bytes : end.opening.open(bytes);
             end.decoder.feed(opened, 0, opened.length);
-            Message message = end.decoder.next();
+            LinkMessage message = end.decoder.next();
             while (message != null && !end.closed && up) {
                 take(end, cluster.shared(message));
                 if (end.link.established) {
@@ -212,7 +212,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         return link.phase == Link.Phase.ENDING || link.phase == Link.Phase.ENDED;
     }
 
-    private void take(SimulatedEnd<P> end, Message message) throws RefusedException {
+    private void take(SimulatedEnd<P> end, LinkMessage message) throws RefusedException {
         @Nullable Data[] data = new Data[1];
         @Nullable RefusedException[] refusal = new RefusedException[1];
         step(engine -> {

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.Message;
+import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.Authority;
 import org.crdt4j.net.transport.PeerAddress;
@@ -141,7 +141,7 @@ final class TlsGossipTest extends LiveNodes {
         Identity renamed = new Identity("crdt4j", ReplicaId.of(67), "raw-66", 5);
         for (Identity identity : new Identity[] {renamed, RawPeer.identity(67)}) {
             try (RawPeer thief = RawPeer.dial(shared, address)) {
-                thief.send(new Message.Hello(1, identity, 1));
+                thief.send(new LinkMessage.Hello(1, identity, 1));
                 assertEquals(RejectReason.WRONG_IDENTITY, thief.awaitEnd());
             }
         }
@@ -154,7 +154,7 @@ final class TlsGossipTest extends LiveNodes {
     void memberCannotTakeTheIdentityOfAnother() throws Exception {
         Identity stolen = new Identity("crdt4j", honest.id(), "raw-66", 5);
         try (RawPeer thief = RawPeer.dial(of("raw-66"), address)) {
-            thief.send(new Message.Hello(1, stolen, 1));
+            thief.send(new LinkMessage.Hello(1, stolen, 1));
             assertEquals(RejectReason.WRONG_IDENTITY, thief.awaitEnd());
             assertEquals(1, node.peers().size());
         }
@@ -163,7 +163,7 @@ final class TlsGossipTest extends LiveNodes {
     @Test
     void plainText_isRefused() throws Exception {
         try (RawPeer plain = RawPeer.dial(TcpTransport.loopback(), address)) {
-            plain.send(new Message.Hello(1, RawPeer.identity(66), 1));
+            plain.send(new LinkMessage.Hello(1, RawPeer.identity(66), 1));
             assertTrue(events.awaitRejected(RejectReason.UNPROTECTED, 1));
         }
     }

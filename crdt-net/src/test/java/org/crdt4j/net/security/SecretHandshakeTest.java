@@ -12,9 +12,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.crdt4j.net.message.Message;
-import org.crdt4j.net.message.Message.Handshake;
-import org.crdt4j.net.message.Message.Handshake.Step;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Handshake;
+import org.crdt4j.net.message.LinkMessage.Handshake.Step;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.junit.jupiter.api.Test;
@@ -42,17 +42,17 @@ final class SecretHandshakeTest {
     /** Passes messages until the handshake is complete; a man in the middle may change each. */
     private static void run(SecretHandshake dialer, SecretHandshake acceptor, Middleman middleman)
             throws RefusedException {
-        Message message = middleman.pass(dialer.begin());
+        LinkMessage message = middleman.pass(dialer.begin());
         boolean toAcceptor = true;
         while (message != null) {
-            Message reply = (toAcceptor ? acceptor : dialer).received(message);
+            LinkMessage reply = (toAcceptor ? acceptor : dialer).received(message);
             message = reply == null ? null : middleman.pass(reply);
             toAcceptor = !toAcceptor;
         }
     }
 
     private interface Middleman {
-        Message pass(Message message);
+        LinkMessage pass(LinkMessage message);
     }
 
     private static void agrees(SecretHandshake dialer, SecretHandshake acceptor) throws RefusedException {
@@ -129,7 +129,7 @@ final class SecretHandshakeTest {
 
     @Test
     void recordedHandshake_isOfNoUse() throws RefusedException {
-        List<Message> recorded = new ArrayList<>();
+        List<LinkMessage> recorded = new ArrayList<>();
         run(dialer(OLD), acceptor(OLD), message -> {
             recorded.add(message);
             return message;
@@ -144,7 +144,7 @@ final class SecretHandshakeTest {
     void tagSentBack_provesNothing() throws RefusedException {
         SecretHandshake dialer = dialer(OLD);
         SecretHandshake acceptor = acceptor(OLD);
-        Message proof = dialer.received(acceptor.received(dialer.begin()));
+        LinkMessage proof = dialer.received(acceptor.received(dialer.begin()));
         byte[] mirrored = new byte[33];
         System.arraycopy(((Handshake) proof).body(), 0, mirrored, 1, 32);
         assertEquals(
@@ -186,7 +186,7 @@ final class SecretHandshakeTest {
 
     @Test
     void everythingElse_isRefused() throws RefusedException {
-        Message.Ping ping = new Message.Ping(1);
+        LinkMessage.Ping ping = new LinkMessage.Ping(1);
         assertEquals(RejectReason.UNPROTECTED, refusal(acceptor(OLD), ping));
         for (Step step : new Step[] {Step.ANSWER, Step.PROOF, Step.CONFIRM}) {
             assertEquals(RejectReason.UNEXPECTED, refusal(acceptor(OLD), new Handshake(step, new byte[96])));
@@ -201,16 +201,16 @@ final class SecretHandshakeTest {
         assertEquals(RejectReason.UNEXPECTED, refusal(dialer, new Handshake(Step.CONFIRM, new byte[33])));
     }
 
-    private static RejectReason refusal(SecretHandshake handshake, Message message) {
+    private static RejectReason refusal(SecretHandshake handshake, LinkMessage message) {
         return assertThrows(RefusedException.class, () -> handshake.received(message))
                 .reason();
     }
 
-    private static Step step(Message message) {
+    private static Step step(LinkMessage message) {
         return ((Handshake) message).step();
     }
 
-    private static Message flip(Message message, int position) {
+    private static LinkMessage flip(LinkMessage message, int position) {
         byte[] body = ((Handshake) message).body().clone();
         body[position] ^= 1;
         return new Handshake(step(message), body);

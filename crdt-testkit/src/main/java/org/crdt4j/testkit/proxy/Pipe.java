@@ -40,9 +40,9 @@ final class Pipe {
     private final Socket to;
     private final FaultProxy.Direction direction;
     private final SplittableRandom random;
-    private final DelayQueue<Parcel> waiting = new DelayQueue<>();
+    private final DelayQueue<Packet> waiting = new DelayQueue<>();
     private final Semaphore room = new Semaphore(MOST_WAITING);
-    private long parcels;
+    private long packets;
 
     Pipe(
             FaultProxy proxy,
@@ -140,15 +140,15 @@ final class Pipe {
 
     private void post(byte[] bytes, long heldBack) throws InterruptedException {
         room.acquire();
-        waiting.add(new Parcel(bytes, System.nanoTime() + proxy.delayNanos() + heldBack, parcels++));
+        waiting.add(new Packet(bytes, System.nanoTime() + proxy.delayNanos() + heldBack, packets++));
     }
 
     private void writeAll() throws IOException, InterruptedException {
         OutputStream out = to.getOutputStream();
         while (true) {
-            Parcel parcel = waiting.take();
+            Packet packet = waiting.take();
             room.release();
-            if (parcel.bytes.length == 0) {
+            if (packet.bytes.length == 0) {
                 to.shutdownOutput();
                 if (connection.isSecondEnd()) {
                     proxy.end(connection);
@@ -156,7 +156,7 @@ final class Pipe {
                 return;
             }
             if (!proxy.isCut(direction)) {
-                write(out, parcel.bytes);
+                write(out, packet.bytes);
             }
         }
     }
@@ -175,12 +175,12 @@ final class Pipe {
     }
 
     /** Bytes to write when they are due; bytes with the same due time keep their order. */
-    private static final class Parcel implements Delayed {
+    private static final class Packet implements Delayed {
         private final byte[] bytes;
         private final long due;
         private final long number;
 
-        Parcel(byte[] bytes, long due, long number) {
+        Packet(byte[] bytes, long due, long number) {
             this.bytes = bytes;
             this.due = due;
             this.number = number;
@@ -193,8 +193,8 @@ final class Pipe {
 
         @Override
         public int compareTo(Delayed other) {
-            Parcel parcel = (Parcel) other;
-            return due != parcel.due ? Long.signum(due - parcel.due) : Long.compare(number, parcel.number);
+            Packet packet = (Packet) other;
+            return due != packet.due ? Long.signum(due - packet.due) : Long.compare(number, packet.number);
         }
     }
 }

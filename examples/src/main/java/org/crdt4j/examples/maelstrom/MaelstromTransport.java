@@ -121,7 +121,7 @@ final class MaelstromTransport implements Transport {
 
     @Override
     public Endpoint bind(PeerAddress address) {
-        return new Door();
+        return new MaelstromEndpoint();
     }
 
     /** Does nothing: all bytes go to Maelstrom, which runs on this machine. */
@@ -129,7 +129,7 @@ final class MaelstromTransport implements Transport {
     public void check(PeerAddress address) {}
 
     /** Accepts incoming connections. A connection without a name marks the closed endpoint for all waiting threads. */
-    private final class Door implements Endpoint {
+    private final class MaelstromEndpoint implements Endpoint {
 
         private final MaelstromConnection end = new MaelstromConnection(MaelstromTransport.this, "", self);
 

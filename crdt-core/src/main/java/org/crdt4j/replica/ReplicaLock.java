@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.crdt4j.replica.journal.Journal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way into a replica for whatever changes it: one at a time, only while it is open, and never from within a query or an update.
+ * What has to be told to others is told when the lock is released.
+ */
+final class ReplicaLock {
+
+    final Object lock = new Object();
+    final ListenerCalls calls;
+    private final String name;
+    private final Journal journal;
+
+    /* Whose thread is in. Written with the lock; read without it, since no thread but the one that is in can find itself here. */
+    private @Nullable Thread inside;
+
+    private boolean busy;
+    private boolean closed;
+
+    ReplicaLock(String name, Journal journal, ListenerCalls calls) {
+        this.name = name;
+        this.journal = journal;
+        this.calls = calls;
+    }
+
+    /** Notes whether application code runs that must do nothing but read. */
+    void setBusy(boolean isBusy) {
+        busy = isBusy;
+    }
+
+    boolean isBusy() {
+        return busy;
+    }
+
+    /** Whether the replica can be changed by a thread that is not at it already. */
+    boolean isOpen() {
+        synchronized (lock) {
+            return !closed && !journal.hasFailed() && !busy;
+        }
+    }
+
+    /** Whether the thread that asks is at the replica already, to change or to read. Needs no lock. */
+    boolean isInside() {
+        return inside == Thread.currentThread();
+    }
+
+    /** Makes a change of the application, then calls listeners and push sinks. */
+    <R> R telling(Supplier<R> action) {
+        return telling(action, false);
+    }
+
+    /* What is done within an update or a query is refused, and calls nothing, for there the lock is still held. */
+    <R> R telling(Supplier<R> action, boolean fromPeer) {
+        List<CallbackQueue> told = List.of();
+        R result;
+        try {
+            synchronized (lock) {
+                checkReady();
+                try {
+                    result = inside(action);
+                } finally {
+                    told = calls.news();
+                }
+            }
+        } finally {
+            told.forEach(callbacks -> callbacks.deliver(fromPeer));
+        }
+        journal.force();
+        journal.work(!fromPeer);
+        return result;
+    }
+
+    /** Lets application code run that must do nothing but read. */
+    <R> R reading(Supplier<R> query) {
+        synchronized (lock) {
+            boolean within = busy;
+            busy = true;
+            try {
+                return inside(query);
+            } finally {
+                busy = within;
+            }
+        }
+    }
+
+    private <R> R inside(Supplier<R> action) {
+        Thread before = inside;
+        inside = Thread.currentThread();
+        try {
+            return action.get();
+        } finally {
+            inside = before;
+        }
+    }
+
+    void close(Runnable closing) {
+        synchronized (lock) {
+            checkNotWithin();
+            if (!closed) {
+                closed = true;
+                closing.run();
+            }
+        }
+    }
+
+    void checkReady() {
+        if (closed) {
+            throw new IllegalStateException("replica '" + name
+                    + "' is closed: it can still be read, but to change it or to listen to it, open it again");
+        }
+        if (journal.hasFailed()) {
+            throw new IllegalStateException("the storage of replica '" + name
+                    + "' has failed: open the replica again when the reason is gone ("
+                    + journal.failure().orElse("unknown") + ")");
+        }
+        checkNotWithin();
+    }
+
+    private void checkNotWithin() {
+        if (busy) {
+            throw new IllegalStateException("within a query or an update of replica '" + name
+                    + "' it must not be used for anything but reading: do one after the other;"
+                    + " several objects are changed together by the handles that update(tx -> ...) gives");
+        }
+    }
+}

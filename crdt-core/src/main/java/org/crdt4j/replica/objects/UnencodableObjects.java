@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.objects;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.LimitExceededException;
+
+/**
+ * Objects that could not be encoded when they were to be sent or kept. All others go on; these are tried again each time. Guarded by the
+ * replica's lock.
+ */
+public final class UnencodableObjects {
+
+    private static final System.Logger LOG = System.getLogger("org.crdt4j.replica");
+    private static final int MOST_REASONS = 1_000;
+
+    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, Long> failures = new HashMap<>();
+
+    /** Notes that an object, or something in it, could not be encoded, and tells people if that is new. */
+    public void add(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+        String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
+                ? String.valueOf(failure.getMessage())
+                : failure.toString();
+        failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
+        if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MOST_REASONS) {
+            reasons.put(entry.name(), reason);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "object '" + PrintableText.escape(entry.name())
+                            + "' has something that cannot be encoded: peers do not get the object, and no"
+                            + " snapshot takes the place of the records. "
+                            + PrintableText.escape(reason));
+        }
+    }
+
+    /** The reason to withhold an object from a peer of the first release. */
+    public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
+        return new LimitExceededException(
+                "'" + entry.name() + "', a " + entry.type().name()
+                        + ", is too large for a message, and the peer runs a version that takes it only whole: update"
+                        + " the peer");
+    }
+
+    /** How often something could not be encoded, by the name of the failure. */
+    public Map<String, Long> failures() {
+        return failures;
+    }
+
+    /**
+     * The version that a peer has after an answer without some objects: it covers no event on them that the peer had not seen before.
+     *
+     * @param reached the version that it would have with them
+     * @param since what it had seen
+     * @param missing the objects
+     * @param retirements of which a version that covers them says more
+     */
+    public static VersionVector without(
+            VersionVector reached,
+            VersionVector since,
+            Iterable<ObjectEntry<?, ?, ?>> missing,
+            Retirements retirements) {
+        Map<ReplicaId, Long> entries = new HashMap<>();
+        reached.forEach(entries::put);
+        for (ObjectEntry<?, ?, ?> entry : missing) {
+            entry.clock().vector().forEach((origin, event) -> {
+                if (event > since.get(origin)) {
+                    entries.computeIfPresent(origin, (key, before) -> Math.min(before, since.get(origin)));
+                }
+            });
+        }
+        boolean isConsistent = false;
+        while (!isConsistent) {
+            isConsistent = true;
+            for (Retirements.Retirement each : retirements.all()) {
+                if (entries.getOrDefault(each.by(), 0L) >= each.event()
+                        && entries.getOrDefault(each.gone(), 0L) < each.last()) {
+                    entries.put(each.by(), since.get(each.by()));
+                    isConsistent = false;
+                }
+            }
+        }
+        entries.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(entries);
+    }
+}

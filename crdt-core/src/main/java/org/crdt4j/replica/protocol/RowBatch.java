@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.protocol;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.objects.KeptMessages;
+import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.UnreadableEntry;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one message: objects that were changed together are in it together. An object that is too large for that comes on its own. */
+public final class RowBatch {
+
+    /* What was changed together and is larger than this is sent in several messages, so that no message is ever too large. */
+    private static final int MAX_UNIT_BYTES = 16 << 20;
+
+    /* However small they are: the replica is locked while a message is made. */
+    private static final int MAX_ROWS = 512;
+
+    /**
+     * The codecs of rows, each with the length that a row may have.
+     *
+     * @param alone of an object that was changed by itself
+     * @param together of one that has to be in a message with others
+     */
+    record Codecs(Codec alone, Codec together) {
+
+        static Codecs of(Codec codec, BatchLimits batchLimits) {
+            int most = codec.limits().maxMessageBytes() / 4;
+            return new Codecs(batchLimits.partCodec(codec), codec.plain().upTo(Math.min(MAX_UNIT_BYTES, most)));
+        }
+
+        int unitBytes() {
+            return together.limits().maxMessageBytes();
+        }
+    }
+
+    private final ReplicaState state;
+    private final Codecs codecs;
+    private final Request request;
+    private final @Nullable VersionVector floor;
+    private final BiConsumer<KeptMessages, VersionVector> sendBefore;
+    private final List<Message.Row> rows = new ArrayList<>();
+    private final List<ObjectEntry<?, ?, ?>> packed = new ArrayList<>();
+    private final Set<ObjectEntry<?, ?, ?>> broughtAlong = new HashSet<>();
+    private final Set<ObjectEntry<?, ?, ?>> entries = new HashSet<>();
+    private final Set<AtomicEvents.Event> events = new LinkedHashSet<>();
+    private final Set<ObjectEntry<?, ?, ?>> large = new LinkedHashSet<>();
+    private final Map<ObjectEntry<?, ?, ?>, RuntimeException> failed = new LinkedHashMap<>();
+    private boolean isSummarised;
+    private long bytes;
+
+    /**
+     * An empty parcel.
+     *
+     * @param state has the objects
+     * @param codecs for the rows
+     * @param request what the peer has seen, and how dots that are left out are told
+     * @param floor up to where the peer knows anyway that all is reflected on the objects; null if it cannot be told more
+     * @param sendBefore takes the messages of objects that cannot be read here: the peer has to have them before this parcel
+     */
+    RowBatch(
+            ReplicaState state,
+            Codecs codecs,
+            Request request,
+            @Nullable VersionVector floor,
+            BiConsumer<KeptMessages, VersionVector> sendBefore) {
+        this.state = state;
+        this.codecs = codecs;
+        this.request = request;
+        this.floor = floor;
+        this.sendBefore = sendBefore;
+    }
+
+    boolean isFull() {
+        return !large.isEmpty()
+                || bytes >= Math.min(state.batchLimits().rowBytes(), codecs.unitBytes())
+                || rows.size() >= MAX_ROWS;
+    }
+
+    List<Message.Row> rows() {
+        return rows;
+    }
+
+    /** The objects of the rows. */
+    List<ObjectEntry<?, ?, ?>> packed() {
+        return List.copyOf(packed);
+    }
+
+    /** Those that were not asked for, but changed together with others. */
+    Set<ObjectEntry<?, ?, ?>> broughtAlong() {
+        return broughtAlong;
+    }
+
+    /** Those that are not in here, because each of them is too large. */
+    Set<ObjectEntry<?, ?, ?>> large() {
+        return large;
+    }
+
+    /** Those that are not in here, because they could not be encoded, and why. */
+    Map<ObjectEntry<?, ?, ?>, RuntimeException> failed() {
+        return failed;
+    }
+
+    /** Whether an object that was added is not in here. */
+    boolean lacks(ObjectEntry<?, ?, ?> entry) {
+        return large.contains(entry) || failed.containsKey(entry);
+    }
+
+    void add(ObjectEntry<?, ?, ?> entry) {
+        if (!state.rules().travelTogether() || state.atomicEvents().isEmpty()) {
+            put(entry, codecs.alone);
+            return;
+        }
+        AtomicEvents.Unit unit = state.atomicEvents().unit(entry.name(), request.since());
+        put(entry, unit.names().size() > 1 ? codecs.together : codecs.alone);
+        events.addAll(unit.events());
+        for (String name : unit.names()) {
+            if (bytes < codecs.unitBytes()) {
+                state.find(name).ifPresent(this::bringAlong);
+            }
+        }
+    }
+
+    private void bringAlong(ObjectEntry<?, ?, ?> entry) {
+        if (!request.isMet(entry) && put(entry, codecs.together)) {
+            broughtAlong.add(entry);
+        }
+    }
+
+    /* whether it is in here */
+    private boolean put(ObjectEntry<?, ?, ?> entry, Codec codec) {
+        if (!entries.add(entry)) {
+            return true;
+        }
+        Message.Row row = row(entry, codec);
+        if (row == null) {
+            return false;
+        }
+        isSummarised |= row.summary() != null;
+        rows.add(row);
+        packed.add(entry);
+        bytes += row.content().length;
+        return true;
+    }
+
+    private Message.@Nullable Row row(ObjectEntry<?, ?, ?> entry, Codec codec) {
+        if (entry instanceof UnreadableEntry unreadable && !unreadable.isWhole()) {
+            sendBefore.accept(unreadable.messages(), request.since());
+            return unreadable
+                    .messages()
+                    .receipt(entry.type().name(), entry.clock().vector(), state.codec());
+        }
+        try {
+            /* what belongs together is taken apart only if it has to be */
+            if (codec == codecs.together || !entry.isTooLarge(request.since())) {
+                VersionVector since = request.since();
+                return above(entry, request.list() ? entry.row(since, codec) : entry.shortRow(since, codec));
+            }
+            large.add(entry);
+        } catch (LimitExceededException tooLarge) {
+            large.add(entry);
+        } catch (
+                RuntimeException failure) { // whatever the value of an application does: it must not hold up the others
+            failed.put(entry, failure);
+        }
+        return null;
+    }
+
+    private Message.Row above(ObjectEntry<?, ?, ?> entry, Message.Row row) {
+        VersionVector reflected = state.floor().join(entry.floor());
+        return floor == null || floor.covers(reflected) ? row : row.above(reflected);
+    }
+
+    Message.@Nullable AtomicGroups links() {
+        return state.atomicEvents().isEmpty() && !isSummarised
+                ? null
+                : new Message.AtomicGroups(
+                        state.retirements().shorten(request.since(), request.since()), List.copyOf(events));
+    }
+}

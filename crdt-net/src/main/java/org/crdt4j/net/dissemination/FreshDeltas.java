@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.dissemination;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Reaction;
+
+/**
+ * The latest deltas: when they became known here, and which of them are still in transit to peers. On slow links two replicas always differ
+ * by those when they compare; whatever else a peer lacks was lost. Bounded. Not thread-safe.
+ */
+public final class FreshDeltas {
+    private static final int MOST = 1024;
+
+    /** Shorter transit times are ignored when replicas compare. */
+    private static final long SLOW_NANOS = 100_000_000;
+
+    private static final int MOST_VERSIONS = 32;
+    private static final long APART_NANOS = 100_000_000;
+
+    /** Local deltas are kept for newly linked peers: for how long, how many, and up to which size. */
+    private static final long FRESH_NANOS = 2_000_000_000;
+
+    private static final int MOST_FRESH = 32;
+    private static final int FRESH_BYTES = 1 << 10;
+
+    private static final class Fresh {
+        private final long time;
+        private final byte[] body;
+
+        Fresh(long time, byte[] body) {
+            this.time = time;
+            this.body = body;
+        }
+    }
+
+    private record Known(long time, VersionVector version) {}
+
+    private final Distances distances;
+    private final Collection<ReplicaId> peers;
+    private final Deque<Long> times = new ArrayDeque<>();
+    private final Deque<Known> versions = new ArrayDeque<>();
+    private final Deque<Fresh> made = new ArrayDeque<>();
+
+    long followUps;
+
+    FreshDeltas(Distances distances, Collection<ReplicaId> peers) {
+        this.distances = distances;
+        this.peers = peers;
+    }
+
+    void add(long now) {
+        if (times.size() >= MOST) {
+            times.remove();
+        }
+        times.add(now);
+    }
+
+    /* limited by the times that are kept */
+    private int since(long time) {
+        int count = 0;
+        Iterator<Long> latestFirst = times.descendingIterator();
+        while (latestFirst.hasNext() && latestFirst.next() >= time) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Adds the delta of a local update. */
+    void made(byte[] body, long now) {
+        if (body.length <= FRESH_BYTES) {
+            if (made.size() >= MOST_FRESH) {
+                made.remove();
+            }
+            made.add(new Fresh(now, body));
+        }
+    }
+
+    /** Returns the local deltas of the last moments. */
+    List<byte[]> fresh(long now) {
+        made.removeIf(delta -> now - delta.time > FRESH_NANOS);
+        return made.stream().map(delta -> delta.body).toList();
+    }
+
+    /**
+     * Returns how many digests were sent because a push may have been lost.
+     *
+     * @return the number since the start
+     */
+    public long followUps() {
+        return followUps;
+    }
+
+    /**
+     * Returns how long it takes until a delta of this node or of a peer has most probably reached the other one.
+     *
+     * @return the time, 0 if links are fast enough to ignore it
+     */
+    public long delay() {
+        long delay = 3 * distances.usual(peers);
+        return delay < SLOW_NANOS ? 0 : delay;
+    }
+
+    /**
+     * Returns whether a peer may lack only changes that are in transit to it.
+     *
+     * @param peer the peer
+     * @param seen the versions of the peer, when it last reported it, and of this node at that time
+     * @param now the time
+     * @return false if something was lost, too much is missing, or the link to the peer is fast
+     */
+    public boolean isUnderWay(ReplicaId peer, Reaction.Seen seen, long now) {
+        if (versions.isEmpty() || now - versions.getLast().time() >= APART_NANOS) {
+            if (versions.size() >= MOST_VERSIONS) {
+                versions.remove();
+            }
+            versions.add(new Known(now, seen.here()));
+        }
+        long distance = distances.to(peer);
+        long sentBefore = now - delay() - distance;
+        return 3 * distance >= SLOW_NANOS
+                && seen.unseen() <= since(sentBefore)
+                && seen.sender().covers(knownAt(sentBefore));
+    }
+
+    /* A lower bound of the version; empty if no version of that time is kept. */
+    private VersionVector knownAt(long time) {
+        Iterator<Known> latestFirst = versions.descendingIterator();
+        while (latestFirst.hasNext()) {
+            Known known = latestFirst.next();
+            if (known.time() <= time) {
+                return known.version();
+            }
+        }
+        return VersionVector.empty();
+    }
+}

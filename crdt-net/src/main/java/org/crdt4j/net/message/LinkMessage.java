@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.message;
+
+import java.util.List;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.reason.RejectReason;
+
+/** A message between the two ends of a connection. Messages between replicas are carried in {@link Data}, which is not parsed here. */
+public sealed interface LinkMessage {
+
+    /**
+     * The first message of the side that dialed.
+     *
+     * @param version the protocol version of the sender
+     * @param identity the identity of the sender
+     * @param attempt increases with each connection that this node dials; of several to the same peer the latest stays
+     */
+    record Hello(int version, Identity identity, long attempt) implements LinkMessage {}
+
+    /**
+     * The answer to {@link Hello}: the connection is established.
+     *
+     * @param version the protocol version of the sender
+     * @param identity the identity of the sender
+     * @param attempt the attempt of the {@link Hello}
+     */
+    record HelloAck(int version, Identity identity, long attempt) implements LinkMessage {}
+
+    /** Bytes sent from replica to replica. The array is shared, not copied, and must not be changed. */
+    final class Data implements LinkMessage {
+
+        /** The kind of the bytes, which the network does not parse. */
+        public enum Kind {
+            /** The first or a middle part of bytes that do not fit into one frame; the rest follows. */
+            FRAGMENT,
+            /** A fresh delta, best effort. */
+            PUSH,
+            /** Starts an anti-entropy exchange. */
+            DIGEST,
+            /** A part of an answer; more parts follow. */
+            PART,
+            /** The last part of an answer. */
+            END
+        }
+
+        private final Kind kind;
+        private final byte[] body;
+
+        /**
+         * Creates a message.
+         *
+         * @param kind the kind of the bytes
+         * @param body the bytes; not copied
+         */
+        public Data(Kind kind, byte[] body) {
+            this.kind = kind;
+            this.body = body;
+        }
+
+        /**
+         * Returns the kind of the bytes.
+         *
+         * @return the kind
+         */
+        public Kind kind() {
+            return kind;
+        }
+
+        /**
+         * Returns the bytes themselves, not a copy.
+         *
+         * @return the bytes
+         */
+        public byte[] body() {
+            return body;
+        }
+
+        @Override
+        public String toString() {
+            return "Data[" + kind + ", " + body.length + " bytes]";
+        }
+    }
+
+    /** A step of the handshake in which both sides prove that they know a secret. The array is shared, not copied. */
+    final class Handshake implements LinkMessage {
+
+        /** The steps, in order. */
+        public enum Step {
+            /** The first message of the side that dialed. */
+            CHALLENGE,
+            /** The contribution of the other side to the keys. */
+            ANSWER,
+            /** The proof of the side that dialed. */
+            PROOF,
+            /** The proof of the other side. */
+            CONFIRM
+        }
+
+        private final Step step;
+        private final byte[] body;
+
+        /**
+         * Creates a step.
+         *
+         * @param step the step
+         * @param body its content; not copied
+         */
+        public Handshake(Step step, byte[] body) {
+            this.step = step;
+            this.body = body;
+        }
+
+        /**
+         * Returns which step this is.
+         *
+         * @return the step
+         */
+        public Step step() {
+            return step;
+        }
+
+        /**
+         * Returns the content, not a copy.
+         *
+         * @return the bytes
+         */
+        public byte[] body() {
+            return body;
+        }
+
+        @Override
+        public String toString() {
+            return "Handshake[" + step + ", " + body.length + " bytes]";
+        }
+    }
+
+    /**
+     * Requests a sign of life.
+     *
+     * @param token returned in the {@link Pong}
+     */
+    record Ping(long token) implements LinkMessage {}
+
+    /**
+     * The answer to a {@link Ping}.
+     *
+     * @param token the token of the {@link Ping}
+     */
+    record Pong(long token) implements LinkMessage {}
+
+    /**
+     * Asks another node to ping a member that has not answered.
+     *
+     * @param token returned in the {@link Pong} or the {@link Nack}
+     * @param target the member to ping
+     */
+    record PingRequest(long token, ReplicaId target) implements LinkMessage {}
+
+    /**
+     * The answer to {@link PingRequest} if the member does not answer this node either.
+     *
+     * @param token the token of the request
+     */
+    record Nack(long token) implements LinkMessage {}
+
+    /**
+     * States of members.
+     *
+     * @param purpose determines how the receiver answers
+     * @param hash the hash of the sender's table; only used with {@link Purpose#CHECK}
+     * @param rumours at most {@link #LIMIT}
+     */
+    record Rumours(Purpose purpose, long hash, List<Rumour> rumours) implements LinkMessage {
+
+        /** The most rumours in one message. */
+        public static final int LIMIT = 255;
+
+        /** The purpose of the message. */
+        public enum Purpose {
+            /** Changes. Not answered. */
+            NEWS,
+            /** Also requests the table of the receiver if its hash differs. */
+            CHECK,
+            /** A part of the sender's table. */
+            PART,
+            /** The last part; answered with the states that the sender lacks. */
+            TABLE
+        }
+
+        /** Copies the list. */
+        public Rumours {
+            if (rumours.size() > LIMIT) {
+                throw new IllegalArgumentException(rumours.size() + " rumours at once");
+            }
+            rumours = List.copyOf(rumours);
+        }
+    }
+
+    /**
+     * Announces deltas that the sender has and does not push, because the receiver asked for no pushes, or because they are large.
+     *
+     * @param ids their identifiers, at least one and at most {@link #LIMIT}
+     */
+    record Have(List<Long> ids) implements LinkMessage {
+
+        /** The most identifiers in one message. */
+        public static final int LIMIT = 255;
+
+        /** Copies the list. */
+        public Have {
+            if (ids.isEmpty() || ids.size() > LIMIT) {
+                throw new IllegalArgumentException(ids.size() + " names at once");
+            }
+            ids = List.copyOf(ids);
+        }
+    }
+
+    /**
+     * Requests a delta that the receiver has announced, and its pushes from now on.
+     *
+     * @param id the identifier of the delta
+     */
+    record Graft(long id) implements LinkMessage {}
+
+    /** Asks the receiver to announce its deltas instead of pushing them, because its pushes arrive too late. */
+    record Prune() implements LinkMessage {}
+
+    /**
+     * Announces to which peers the sender pushes directly, until its next such message; the receiver need not forward these pushes to them.
+     *
+     * @param peers at most {@link #LIMIT}
+     */
+    record Reach(List<ReplicaId> peers) implements LinkMessage {
+
+        /** The most peers in one message. A node with more peers sends an empty list. */
+        public static final int LIMIT = 255;
+
+        /** Copies the list. */
+        public Reach {
+            if (peers.size() > LIMIT) {
+                throw new IllegalArgumentException(peers.size() + " peers at once");
+            }
+            peers = List.copyOf(peers);
+        }
+    }
+
+    /**
+     * Acknowledges parts of answers, so that as many more may be sent.
+     *
+     * @param parts how many since the last acknowledgement; {@link Data.Kind#END} counts too
+     */
+    record Ack(int parts) implements LinkMessage {}
+
+    /** The last message of a side that closes the connection regularly. */
+    record Bye() implements LinkMessage {}
+
+    /**
+     * The last message of a side that refuses the other.
+     *
+     * @param reason the reason
+     */
+    record Reject(RejectReason reason) implements LinkMessage {}
+}
