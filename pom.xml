@@ -28,6 +28,7 @@
   <modules>
     <module>crdt4j-bom</module>
     <module>crdt-core</module>
+    <module>format.xml</module>
     <module>crdt-testkit</module>
     <module>crdt-net</module>
     <module>crdt-yjs</module>
@@ -121,8 +122,6 @@
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <pitest-maven.version>1.30.0</pitest-maven.version>
-    <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
     <pitest-maven.version>1.30.0</pitest-maven.version>
@@ -480,22 +479,6 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless-maven-plugin.version}</version>
-          <configuration>
-            <lineEndings>UNIX</lineEndings>
-            <java>
-              <includes>
-                <include>src/*/java/**/*.java</include>
-                <include>src/*/module/*.java</include>
-              </includes>
-              <palantirJavaFormat>
-                <version>${palantir-java-format.version}</version>
-              </palantirJavaFormat>
-              <removeUnusedImports/>
-              <licenseHeader>
-                <content>// SPDX-License-Identifier: Apache-2.0</content>
-              </licenseHeader>
-            </java>
-          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -540,19 +523,6 @@
                 </bannedDependencies>
               </rules>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>
@@ -641,6 +611,7 @@
               <skipUpload>${skipUpload}</skipUpload>
               <excludeArtifacts>
                 <excludeArtifact>crdt4j-parent</excludeArtifact>
+                <excludeArtifact>crdt4j-format</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
@@ -653,7 +624,7 @@
     </profile>
     <profile>
       <!--
-        What takes too long for each build: ten times as many histories, schedules, mutants and kills, sets of ten million elements,
+        What takes too long for each build: twenty times as many histories, schedules, mutants and kills, sets of ten million elements,
         the module "stress", and all tests once more on a second JDK.
       -->
       <id>thorough</id>
@@ -661,7 +632,7 @@
         <module>stress</module>
       </modules>
       <properties>
-        <crdt4j.scale>10</crdt4j.scale>
+        <crdt4j.scale>20</crdt4j.scale>
         <coverage.argLine>-Xmx6g</coverage.argLine>
         <tests.jvm>-XX:+UseSerialGC</tests.jvm>
         <!-- "none" leaves the second run out. -->

@@ -57,7 +57,8 @@ final class PublishedModulesTest {
     }
 
     private static String pom(String module) throws IOException {
-        return Files.readString(REPOSITORY.resolve(module).resolve("pom.xml"));
+        Path path = REPOSITORY.resolve(module);
+        return Files.readString(Files.isDirectory(path) ? path.resolve("pom.xml") : path);
     }
 
     private static List<String> all(String pattern, String text) {
