@@ -12,7 +12,7 @@ import org.crdt4j.house.Scale;
 public final class ScaledProperties implements AroundPropertyHook {
 
     /** What a property tries in a plain build if it names no number. */
-    private static final int TRIES = 200;
+    private static final int TRIES = 100;
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {

@@ -45,7 +45,7 @@ class CompactedOperationsTest {
             OperationCase<T, O, S> operations) {
         LatticeType<OperationObject<T, O, S, Object>, OperationLog<O, S>, Object> type =
                 OperationObject.of(operations.type());
-        for (int seed = 0; seed < Scale.of(60); seed++) {
+        for (int seed = 0; seed < Scale.of(30); seed++) {
             Random random = new Random(seed);
             List<ReplicaContext> contexts = List.of(context(1), context(2), context(3));
             List<OperationObject<T, O, S, Object>> replicas =

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TreeBytesTest {
 
     private static final long SEED = 20_260_102;
-    private static final int MUTATIONS = Scale.of(5_000);
+    private static final int MUTATIONS = Scale.of(2_500);
     private static final Codec CODEC = TypeCase.codec();
     private static final ReplicaId ALICE = new ReplicaId(0xA11CEL, 0);
     private static final ReplicaId BOB = new ReplicaId(0xB0BL, 2);

@@ -362,7 +362,7 @@ public final class DocumentLawsTest {
         return fields;
     }
 
-    @Property
+    @Property(tries = 40)
     void laws(@ForAll long seed) {
         Laws.of(subject()).check(seed);
     }

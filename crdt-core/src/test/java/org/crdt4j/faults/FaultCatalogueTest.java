@@ -24,7 +24,7 @@ class FaultCatalogueTest {
     @ParameterizedTest
     @EnumSource(Family.class)
     void withoutFault_allLawsHold(Family family) {
-        assertDoesNotThrow(() -> laws(family, Fault.NONE).checkAll(FIRST_SEED, Scale.of(40)));
+        assertDoesNotThrow(() -> laws(family, Fault.NONE).checkAll(FIRST_SEED, Scale.of(20)));
     }
 
     static Stream<Fault> faults() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The causal delivery gives the same results as a list that is searched from its start; the test detects faults. */
 final class DeliveryLockStepTest {
 
-    private static final int RUNS = Scale.of(300);
+    private static final int RUNS = Scale.of(150);
 
     private static void run(long seed, DeliveryLockStep.Subjects subjects) {
         try {

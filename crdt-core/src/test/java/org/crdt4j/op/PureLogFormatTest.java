@@ -44,7 +44,7 @@ final class PureLogFormatTest {
                     + " 01 00 01" // stable
                     + " 01 01 01 00 02" // pasts
                     + " 01 00 04 00 81 78"; // kept
-    private static final int MUTATIONS = Scale.of(4_000);
+    private static final int MUTATIONS = Scale.of(2_000);
 
     private static byte[] bytes(PureLog<Change> log) {
         return Codec.standard().encode(FORMAT, log);

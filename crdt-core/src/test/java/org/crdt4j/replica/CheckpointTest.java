@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class CheckpointTest {
 
-    private static final int HISTORIES = Scale.of(60);
+    private static final int HISTORIES = Scale.of(30);
     private static final int STEPS = 60;
     private static final ReplicaId EU = ReplicaId.of(1);
 

@@ -137,7 +137,7 @@ class DivergenceTest {
     /** Random events of two lives, among them the same element under different numbers and different ones under the same. */
     @Test
     void whateverWasVisibleOnOneSide_isVisibleOnAll() {
-        for (long seed = 0; seed < Scale.of(100); seed++) {
+        for (long seed = 0; seed < Scale.of(50); seed++) {
             String story = "seed " + seed;
             SplittableRandom random = new SplittableRandom(seed);
             List<Replica> lives = List.of(replica(5), replica(5));

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ProtocolSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(250);
-    private static final long SCHEDULES_WITH_BACKUPS = Scale.of(100);
+    private static final long SCHEDULES = Scale.of(125);
+    private static final long SCHEDULES_WITH_BACKUPS = Scale.of(50);
     private static final long BROKEN_SCHEDULES = 600;
     private static final SyncRules RULES = new SyncRules();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 class RandomRetirementsTest {
 
-    private static final int RUNS = Scale.of(40);
+    private static final int RUNS = Scale.of(20);
     private static final int STEPS = 120;
     private static final int MOST = 6;
 

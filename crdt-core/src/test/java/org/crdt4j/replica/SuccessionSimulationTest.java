@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class SuccessionSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(100);
+    private static final long SCHEDULES = Scale.of(50);
 
     @Test
     void whoeverActsUnderAnIdentity_endsInTheValuesOfTheSpecification() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class TextSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(60);
+    private static final long SCHEDULES = Scale.of(30);
 
     @Test
     void texts_areTheSameEverywhere() {

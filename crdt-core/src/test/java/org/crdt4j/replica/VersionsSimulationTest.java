@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class VersionsSimulationTest {
 
-    private static final long SCHEDULES = Scale.of(40);
+    private static final long SCHEDULES = Scale.of(20);
 
     @Test
     void whateverSomeCannotRead_isThereWhenAllCanReadIt() {

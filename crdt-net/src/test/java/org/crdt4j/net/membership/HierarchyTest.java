@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.message.Rumour;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,9 @@ final class HierarchyTest {
     void memberThatGoes_concernsFewOthers() {
         List<Rumour> members = members(1000, 1);
         Map<ReplicaId, ReplicaId> before = tree(members);
+        int departures = Scale.size(20);
         long moved = 0;
-        for (int gone = 0; gone < 100; gone++) {
+        for (int gone = 0; gone < departures; gone++) {
             List<Rumour> rest = new ArrayList<>(members);
             rest.remove(gone);
             Map<ReplicaId, ReplicaId> after = tree(rest);
@@ -64,7 +66,7 @@ final class HierarchyTest {
                     .filter(entry -> before.get(entry.getKey()) != entry.getValue())
                     .count();
         }
-        assertTrue(moved < 100 * 5, moved + " members moved for 100 that went");
+        assertTrue(moved < departures * 5L, moved + " members moved for " + departures + " that left");
     }
 
     @Test

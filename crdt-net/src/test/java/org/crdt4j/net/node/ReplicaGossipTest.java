@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.house.Scale;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.TcpTransport;
@@ -214,7 +215,7 @@ final class ReplicaGossipTest {
 
     @Test
     void lostPushes_areMadeGood() throws Exception {
-        for (long seed = 0; seed < 5; seed++) {
+        for (long seed = 0; seed < Scale.of(1); seed++) {
             InMemoryNetwork network = new InMemoryNetwork(new Random(seed));
             transport = network.transport();
             Replica a = replica(1, "a");

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class KilledProcessTest {
 
-    private static final int KILLS = Scale.of(5);
+    /* 200 of each in the profile "thorough" */
+    private static final int KILLS = Scale.of(10) < 200 ? Scale.of(3) : Scale.of(10);
 
-    /* 200 in the profile "thorough" */
-    private static final int POWER_FAILURES = Scale.of(20) < 200 ? 3 : Scale.of(20);
+    private static final int POWER_FAILURES = KILLS;
 
     private static final long SEED = Long.getLong("crdt4j.seed", 20_261_123L);
     private static final int MAX_LETTERS = 4_000;

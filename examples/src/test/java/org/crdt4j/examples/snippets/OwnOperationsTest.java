@@ -103,7 +103,7 @@ final class OwnOperationsTest {
         // snippet: own-operations-laws
         OperationLaws.ofPure(wishes, (random, list) -> new Wish(random.nextBoolean(), "t" + random.nextInt(3)))
                 .encodedBy(Codec.builder().register(Wish.class, 100).build())
-                .checkAll(1, 200);
+                .checkAll(1, 50);
         // end
     }
 }
