@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- A module of its own, so that it runs while crdt-core compiles, when a second core has nothing else to do. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
@@ -9,7 +10,6 @@
     <relativePath>pom.xml</relativePath>
   </parent>
 
-  <!-- A module of its own, so that it runs while crdt-core compiles, when a second core has nothing else to do. -->
   <artifactId>crdt4j-format</artifactId>
   <packaging>pom</packaging>
   <name>crdt4j format</name>
