@@ -141,6 +141,15 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     }
 
     /**
+     * Increments the counter by 1 and gives this replica one right.
+     *
+     * @return the delta
+     */
+    public Rights increment() {
+        return increment(1);
+    }
+
+    /**
      * Decrements the counter and uses the same number of rights.
      *
      * @param amount the number to subtract, 0 or more
@@ -157,6 +166,16 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
             return Rights.none();
         }
         return commit(Rights.used(replica, Math.addExact(state().usedBy(replica), amount)));
+    }
+
+    /**
+     * Decrements the counter by 1 and uses one right.
+     *
+     * @return the delta
+     * @throws InsufficientRightsException if this replica has no rights; the counter is then unchanged
+     */
+    public Rights decrement() {
+        return decrement(1);
     }
 
     /**

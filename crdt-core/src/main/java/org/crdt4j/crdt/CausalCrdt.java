@@ -481,10 +481,12 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         });
     }
 
-    /** Equal if store and context are equal: compares the states, regardless of the replica. */
+    /** Equal if class, store and context are equal, regardless of the replica. */
     @Override
     public final boolean equals(Object object) {
-        return object instanceof CausalCrdt<?, ?> other && state().equals(other.state());
+        return object instanceof CausalCrdt<?, ?> other
+                && other.getClass() == getClass()
+                && state().equals(other.state());
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.log;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -132,6 +133,16 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     }
 
     /**
+     * Like {@link #settled(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the first part of {@link #entries}
+     */
+    public List<LogEntry<E>> settled(Instant watermark) {
+        return settled(HybridTimestamp.of(watermark));
+    }
+
+    /**
      * Returns the visible posts that may still move or be preceded by others.
      *
      * @param watermark see {@link #settled}
@@ -141,6 +152,16 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
         Timeline<E> now = timeline();
         return List.copyOf(
                 now.entries().subList(now.countBefore(watermark), now.entries().size()));
+    }
+
+    /**
+     * Like {@link #tentative(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the remaining part of {@link #entries}
+     */
+    public List<LogEntry<E>> tentative(Instant watermark) {
+        return tentative(HybridTimestamp.of(watermark));
     }
 
     /**
@@ -196,6 +217,17 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     }
 
     /**
+     * Like {@link #append(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param item the item to post
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<LogStore<E>> append(E item, Instant time) {
+        return append(item, HybridTimestamp.of(time));
+    }
+
+    /**
      * Appends a post with a given time, as an answer to given posts.
      *
      * @param item the item to post
@@ -206,6 +238,18 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      */
     public Causal<LogStore<E>> append(E item, HybridTimestamp time, Collection<Dot> after) {
         return append(item, time, answered(after));
+    }
+
+    /**
+     * Like {@link #append(Object, HybridTimestamp, Collection)}, with an {@code Instant}.
+     *
+     * @param item the item to post
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @param after the posts that it answers, which must be visible here; removed posts are ignored. Empty if it answers no post
+     * @return the delta
+     */
+    public Causal<LogStore<E>> append(E item, Instant time, Collection<Dot> after) {
+        return append(item, HybridTimestamp.of(time), after);
     }
 
     /**

@@ -2,6 +2,7 @@
 package org.crdt4j.log;
 
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +164,17 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
         return decisions().leftAt(time).compareTo(BigInteger.valueOf(checked(units))) >= 0;
     }
 
+    /**
+     * Like {@link #wouldAccept(long, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param units the number of units, at least 1
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return whether the stock remaining at that time is sufficient
+     */
+    public boolean wouldAccept(long units, Instant time) {
+        return wouldAccept(units, HybridTimestamp.of(time));
+    }
+
     /** Returns the remaining stock and all reservations. Takes O(n). */
     @Override
     public Book value() {
@@ -193,6 +205,16 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     }
 
     /**
+     * Like {@link #settled(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the reservations made before it, in order
+     */
+    public List<Reservation> settled(Instant watermark) {
+        return settled(HybridTimestamp.of(watermark));
+    }
+
+    /**
      * Returns the reservations whose decisions may still change.
      *
      * @param watermark see {@link #settled}
@@ -200,6 +222,16 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      */
     public List<Reservation> tentative(HybridTimestamp watermark) {
         return decisions().reservations(watermark, false);
+    }
+
+    /**
+     * Like {@link #tentative(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the reservations made at the watermark or later, in order
+     */
+    public List<Reservation> tentative(Instant watermark) {
+        return tentative(HybridTimestamp.of(watermark));
     }
 
     /**
@@ -214,6 +246,16 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
                 .filter(reservation -> !reservation.isAccepted())
                 .map(Compensation::of)
                 .toList();
+    }
+
+    /**
+     * Like {@link #compensations(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return one for each settled rejected reservation, in order
+     */
+    public List<Compensation> compensations(Instant watermark) {
+        return compensations(HybridTimestamp.of(watermark));
     }
 
     /**
@@ -249,6 +291,17 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     }
 
     /**
+     * Like {@link #restock(long, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param units the number of units, at least 1
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<LogStore<Long>> restock(long units, Instant time) {
+        return restock(units, HybridTimestamp.of(time));
+    }
+
+    /**
      * Reserves units with the present time. The reservation is recorded even if the stock is not sufficient, and is then accepted as soon
      * as an earlier restocking arrives; {@link #decision} returns the current decision. To refuse a customer immediately instead, check
      * {@link #available} first.
@@ -269,6 +322,17 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      */
     public Causal<LogStore<Long>> reserve(long units, HybridTimestamp time) {
         return enter(-checked(units), time);
+    }
+
+    /**
+     * Like {@link #reserve(long, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param units the number of units, at least 1; either all or none are reserved
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta, see {@link #reservationOf} for the id
+     */
+    public Causal<LogStore<Long>> reserve(long units, Instant time) {
+        return reserve(units, HybridTimestamp.of(time));
     }
 
     private static long checked(long units) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collections;
@@ -146,6 +147,18 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     }
 
     /**
+     * Like {@link #put(Object, Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param key the key
+     * @param value its value
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value, Instant time) {
+        return put(key, value, HybridTimestamp.of(time));
+    }
+
+    /**
      * Removes a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones included.
      *
      * @param key the key
@@ -165,6 +178,17 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, HybridTimestamp time) {
         return write(key, time, null);
+    }
+
+    /**
+     * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param key the key
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, Instant time) {
+        return remove(key, HybridTimestamp.of(time));
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -114,6 +115,16 @@ public final class OpCausalLog<E>
     }
 
     /**
+     * Like {@link #settled(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the first part of {@link #entries}
+     */
+    public List<LogEntry<E>> settled(Instant watermark) {
+        return settled(HybridTimestamp.of(watermark));
+    }
+
+    /**
      * Returns the posts that may still move or be preceded by others.
      *
      * @param watermark see {@link #settled}
@@ -121,6 +132,16 @@ public final class OpCausalLog<E>
      */
     public List<LogEntry<E>> tentative(HybridTimestamp watermark) {
         return kernel().tentative(watermark);
+    }
+
+    /**
+     * Like {@link #tentative(HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param watermark the watermark, from 1970 on, in whole milliseconds
+     * @return the remaining part of {@link #entries}
+     */
+    public List<LogEntry<E>> tentative(Instant watermark) {
+        return tentative(HybridTimestamp.of(watermark));
     }
 
     /**
@@ -146,6 +167,17 @@ public final class OpCausalLog<E>
     }
 
     /**
+     * Like {@link #append(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param item the item to post
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the operation
+     */
+    public Operation<E> append(E item, Instant time) {
+        return append(item, HybridTimestamp.of(time));
+    }
+
+    /**
      * Prepares to append a post with a given time, as an answer to given posts.
      *
      * @param item the item to post
@@ -156,6 +188,18 @@ public final class OpCausalLog<E>
      */
     public Operation<E> append(E item, HybridTimestamp time, Collection<Dot> after) {
         return new Post<>(item, EventTime.of(time), kernel().answered(after));
+    }
+
+    /**
+     * Like {@link #append(Object, HybridTimestamp, Collection)}, with an {@code Instant}.
+     *
+     * @param item the item to post
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @param after the posts that it answers; removed posts are ignored. Empty if it answers no post
+     * @return the operation
+     */
+    public Operation<E> append(E item, Instant time, Collection<Dot> after) {
+        return append(item, HybridTimestamp.of(time), after);
     }
 
     /**
@@ -173,6 +217,18 @@ public final class OpCausalLog<E>
                 item,
                 EventTime.of(time),
                 DotSet.of(answers.stream().map(SourceId::dot).toArray(Dot[]::new)));
+    }
+
+    /**
+     * Like {@link #appendRecorded(Object, HybridTimestamp, Collection)}, with an {@code Instant}.
+     *
+     * @param item the item to post
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @param answers the places of the posts that it answers; empty if it answers no post
+     * @return the operation
+     */
+    public Operation<E> appendRecorded(E item, Instant time, Collection<SourceId> answers) {
+        return appendRecorded(item, HybridTimestamp.of(time), answers);
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -161,6 +162,18 @@ public final class OpLastWriterWinsMap<K, V>
     }
 
     /**
+     * Like {@link #put(Object, Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param key the key
+     * @param value its value
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the operation
+     */
+    public Operation<K, V> put(K key, V value, Instant time) {
+        return put(key, value, HybridTimestamp.of(time));
+    }
+
+    /**
      * Prepares to remove a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones
      * included.
      *
@@ -181,6 +194,17 @@ public final class OpLastWriterWinsMap<K, V>
      */
     public Operation<K, V> remove(K key, HybridTimestamp time) {
         return new Remove<>(key, standing(key, time));
+    }
+
+    /**
+     * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param key the key
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the operation
+     */
+    public Operation<K, V> remove(K key, Instant time) {
+        return remove(key, HybridTimestamp.of(time));
     }
 
     /**

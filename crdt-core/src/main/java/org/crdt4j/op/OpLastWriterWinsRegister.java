@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.causality.Dot;
@@ -112,6 +113,17 @@ public final class OpLastWriterWinsRegister<V>
      */
     public Operation<V> assign(V value, HybridTimestamp time) {
         return assign(value, EventTime.of(time));
+    }
+
+    /**
+     * Like {@link #assign(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param value the value
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the operation
+     */
+    public Operation<V> assign(V value, Instant time) {
+        return assign(value, HybridTimestamp.of(time));
     }
 
     private Operation<V> assign(V value, EventTime time) {

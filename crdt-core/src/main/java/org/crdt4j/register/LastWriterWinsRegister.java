@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.causality.Dot;
@@ -118,6 +119,17 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
             report(LastWriterWins.changeByWrite(before, after, value, dot));
         }
         return delta;
+    }
+
+    /**
+     * Like {@link #assign(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param value the value
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<DotFun<Stamped<V>>> assign(V value, Instant time) {
+        return assign(value, HybridTimestamp.of(time));
     }
 
     /**

@@ -38,6 +38,18 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
     }
 
     /**
+     * Returns the value of a key, or a default. Nothing is written, so the default cannot replace a value of another replica.
+     *
+     * @param key the key
+     * @param otherwise the result if the key is absent
+     * @return the current value, or the default
+     */
+    public final V getOrDefault(Object key, V otherwise) {
+        V value = view().get(Objects.requireNonNull(key, "key"));
+        return value == null ? otherwise : value;
+    }
+
+    /**
      * Whether there are no keys.
      *
      * @return whether that is so now

@@ -173,14 +173,29 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets the key of the fingerprints by which replicas check that they agree; the same for all replicas.
+     * Sets the key of the fingerprints that replicas compare. It must be the same at all replicas, and it neither authenticates nor
+     * encrypts anything.
+     *
+     * @param key the key; 0 by default
+     * @return this builder
+     */
+    public ReplicaBuilder fingerprintKey(long key) {
+        clusterSecret = key;
+        return this;
+    }
+
+    /**
+     * Sets the {@linkplain #fingerprintKey key of the fingerprints}.
      *
      * @param newClusterSecret the key
      * @return this builder
+     * @deprecated It protects nothing, despite its name. Use {@link #fingerprintKey}; to protect a cluster, use {@code secret} or
+     *     {@code tls} of the node's builder.
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public ReplicaBuilder clusterSecret(long newClusterSecret) {
-        clusterSecret = newClusterSecret;
-        return this;
+        return fingerprintKey(newClusterSecret);
     }
 
     ListenerCalls listenerCalls(BooleanSupplier isKept) {

@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,6 +66,11 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     public void remove(K key) {
         object.admission().checkKey(key);
         object.update(map -> map.remove(key));
+    }
+
+    /** Removes all entries that are visible here, as one event; a newer put or renewal at another replica survives. */
+    public void clear() {
+        object.update(map -> List.copyOf(map.value().keySet()).forEach(map::remove));
     }
 
     /**

@@ -3,8 +3,10 @@ package org.crdt4j.replica;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogChange;
@@ -17,7 +19,7 @@ import org.crdt4j.log.CausalLog;
  *
  * @param <E> what is posted; it must be immutable, and of a class that the codec knows
  */
-public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> {
+public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implements Iterable<E> {
 
     private final ReplicatedObject<CausalLog<E>, ?, LogChange<E>> object;
 
@@ -140,6 +142,17 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> {
      */
     public List<E> snapshot() {
         return current();
+    }
+
+    /** {@return a read-only iterator over the current items, in order} */
+    @Override
+    public Iterator<E> iterator() {
+        return snapshot().iterator();
+    }
+
+    /** {@return a stream of the current items, in order} */
+    public Stream<E> stream() {
+        return snapshot().stream();
     }
 
     /**

@@ -58,6 +58,15 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     public abstract Set<K> keys();
 
     /**
+     * Returns the number of keys.
+     *
+     * @return the current number
+     */
+    public final int size() {
+        return keys().size();
+    }
+
+    /**
      * The children's values by their keys, now.
      *
      * @return an immutable copy

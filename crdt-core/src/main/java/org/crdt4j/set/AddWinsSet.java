@@ -5,6 +5,7 @@ import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
@@ -197,6 +198,17 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
             report(new SetChange<>(Set.of(), Set.of(element)));
         }
         return delta;
+    }
+
+    /**
+     * Removes several elements in one delta.
+     *
+     * @param elements the elements
+     * @return the delta
+     */
+    public Causal<DotMap<E, DotSet>> removeAll(Collection<? extends E> elements) {
+        List<E> copy = List.copyOf(elements);
+        return inOneDelta(() -> copy.forEach(this::remove));
     }
 
     /**

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import java.time.Instant;
 import java.util.AbstractSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -148,6 +151,18 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     }
 
     /**
+     * Adds several elements with the present time, in one delta.
+     *
+     * @param elements the elements
+     * @return the delta
+     */
+    public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> addAll(Collection<? extends E> elements) {
+        List<E> copy = List.copyOf(elements);
+        copy.forEach(replicaContext()::admit);
+        return inOneDelta(() -> copy.forEach(this::add));
+    }
+
+    /**
      * Adds an element with a given time, for events that carry their own. If the latest write on the element is newer, this write loses to
      * it, at this replica as at all others.
      *
@@ -162,6 +177,17 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     }
 
     /**
+     * Like {@link #add(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param element the element
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> add(E element, Instant time) {
+        return add(element, HybridTimestamp.of(time));
+    }
+
+    /**
      * Removes an element with the present time, whether it is present or not.
      *
      * @param element the element
@@ -169,6 +195,17 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element) {
         return write(element, null);
+    }
+
+    /**
+     * Removes several elements with the present time, in one delta.
+     *
+     * @param elements the elements
+     * @return the delta
+     */
+    public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> removeAll(Collection<? extends E> elements) {
+        List<E> copy = List.copyOf(elements);
+        return inOneDelta(() -> copy.forEach(this::remove));
     }
 
     /**
@@ -181,6 +218,17 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element, HybridTimestamp time) {
         return write(element, time, null);
+    }
+
+    /**
+     * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
+     *
+     * @param element the element
+     * @param time the time of the event, from 1970 on, in whole milliseconds
+     * @return the delta
+     */
+    public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element, Instant time) {
+        return remove(element, HybridTimestamp.of(time));
     }
 
     @Override

@@ -163,6 +163,17 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
     }
 
     /**
+     * Removes several elements permanently, in one delta.
+     *
+     * @param elements the elements
+     * @return the delta
+     */
+    public Phases<E> removeAll(Collection<? extends E> elements) {
+        List<E> copy = List.copyOf(elements);
+        return inOneDelta(() -> copy.forEach(this::remove));
+    }
+
+    /**
      * Permanently removes every element that this replica has seen in the set.
      *
      * @return the delta

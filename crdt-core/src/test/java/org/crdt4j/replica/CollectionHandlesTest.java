@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -43,6 +44,55 @@ class CollectionHandlesTest {
         assertTrue(ages.isEmpty());
         ages.put("ann", 42);
         assertEquals(Map.of("ann", 42), ages.view());
+    }
+
+    @Test
+    void getOrDefault_writesNothing() {
+        ReplicatedMap<String, String> settings = replica.map("settings");
+        assertEquals("en", settings.getOrDefault("language", "en"));
+        assertTrue(settings.isEmpty());
+        settings.put("language", "es");
+        assertEquals("es", settings.getOrDefault("language", "en"));
+    }
+
+    @Test
+    void computeIfAbsent_putsOnce_andKeepsWhatWasPutMeanwhile() {
+        ReplicatedMap<String, Integer> lengths = replica.map("lengths");
+        List<byte[]> pushes = new ArrayList<>();
+        replica.onPush(pushes::add);
+        assertEquals(3, lengths.computeIfAbsent("tea", String::length));
+        assertEquals(3, lengths.computeIfAbsent("tea", key -> fail("computed twice")));
+        assertEquals(9, lengths.computeIfAbsent("milk", key -> {
+            lengths.put(key, 9);
+            return 4;
+        }));
+        assertEquals(Map.of("tea", 3, "milk", 9), lengths.snapshot());
+        assertEquals(2, pushes.size());
+    }
+
+    @Test
+    void expiringMap_isClearedAtAllReplicas() {
+        Replica other = Replica.builder("us").open();
+        ReplicatedExpiringMap<String, String> present = replica.expiringMap("present");
+        replica.onPush(other::receive);
+        present.put("ann", "here", Duration.ofDays(1));
+        present.put("bob", "there", Duration.ofDays(1));
+        assertEquals(2, other.expiringMap("present").size());
+        present.clear();
+        assertTrue(present.isEmpty());
+        assertTrue(other.expiringMap("present").isEmpty());
+    }
+
+    @Test
+    void mapOf_countsItsKeys_andALogCanBeIterated() {
+        var carts = replica.mapOf("carts", AddWinsSet.<String>type());
+        carts.update("ann", cart -> cart.addAll(List.of("tea", "milk")));
+        assertEquals(1, carts.size());
+        ReplicatedLog<String> log = replica.causalLog("log");
+        log.append("first");
+        log.append("second");
+        assertEquals("first second", String.join(" ", log));
+        assertEquals(List.of("first", "second"), log.stream().toList());
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.Article;
 
 /**
  * Objects that could not be encoded when they were to be sent or kept. All others go on; these are tried again each time. Guarded by the
@@ -41,7 +42,7 @@ public final class UnencodableObjects {
     /** The reason to withhold an object from a peer of the first release. */
     public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
         return new LimitExceededException(
-                "'" + entry.name() + "', a " + entry.type().name()
+                "'" + entry.name() + "', " + Article.with(entry.type().name())
                         + ", is too large for a message, and the peer runs a version that takes it only whole: update"
                         + " the peer");
     }
