@@ -183,7 +183,7 @@ class CausalLogTest {
     @Test
     void nulls_areRefused() {
         assertThrows(NullPointerException.class, () -> dublin.append(null));
-        assertThrows(NullPointerException.class, () -> dublin.append("a", null));
+        assertThrows(NullPointerException.class, () -> dublin.append("a", (HybridTimestamp) null));
         assertEquals(List.of(), dublin.value());
     }
 

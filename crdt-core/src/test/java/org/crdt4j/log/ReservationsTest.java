@@ -183,7 +183,7 @@ class ReservationsTest {
             assertThrows(IllegalArgumentException.class, () -> dublin.restock(units));
             assertThrows(IllegalArgumentException.class, () -> dublin.reserve(units));
         }
-        assertThrows(NullPointerException.class, () -> dublin.reserve(1, null));
+        assertThrows(NullPointerException.class, () -> dublin.reserve(1, (HybridTimestamp) null));
         assertEquals(new Reservations.Book(BigInteger.ZERO, List.of()), dublin.value());
     }
 

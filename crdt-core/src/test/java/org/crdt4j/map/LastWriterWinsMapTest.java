@@ -174,10 +174,10 @@ class LastWriterWinsMapTest {
     void nullArguments_areRefusedAndChangeNothing() {
         assertThrows(NullPointerException.class, () -> dublin.put(null, "a"));
         assertThrows(NullPointerException.class, () -> dublin.put("k", null));
-        assertThrows(NullPointerException.class, () -> dublin.put("k", "a", null));
+        assertThrows(NullPointerException.class, () -> dublin.put("k", "a", (HybridTimestamp) null));
         assertThrows(NullPointerException.class, () -> dublin.put(null, "a", at(1)));
         assertThrows(NullPointerException.class, () -> dublin.remove(null));
-        assertThrows(NullPointerException.class, () -> dublin.remove("k", null));
+        assertThrows(NullPointerException.class, () -> dublin.remove("k", (HybridTimestamp) null));
         assertTrue(dublin.state().isBottom());
     }
 

@@ -190,7 +190,7 @@ class LastWriterWinsRegisterTest {
     void nullArguments_areRefusedAndChangeNothing() {
         assertThrows(NullPointerException.class, () -> dublin.assign(null));
         assertThrows(NullPointerException.class, () -> dublin.assign(null, at(1)));
-        assertThrows(NullPointerException.class, () -> dublin.assign("a", null));
+        assertThrows(NullPointerException.class, () -> dublin.assign("a", (HybridTimestamp) null));
         assertTrue(dublin.state().isBottom());
         assertEquals(Optional.empty(), dublin.time());
     }

@@ -135,7 +135,7 @@ class LastWriterWinsSetTest {
     @Test
     void nullElementOrTime_isRefusedAndChangesNothing() {
         assertThrows(NullPointerException.class, () -> dublin.add(null));
-        assertThrows(NullPointerException.class, () -> dublin.add("milk", null));
+        assertThrows(NullPointerException.class, () -> dublin.add("milk", (HybridTimestamp) null));
         assertThrows(NullPointerException.class, () -> dublin.remove(null));
         assertTrue(dublin.state().isBottom());
     }
