@@ -4,6 +4,7 @@ package org.crdt4j.causality;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.internal.Intervals;
 
 /**
@@ -133,39 +134,20 @@ public final class CausalContext implements DotCover {
 
     @Override
     public boolean covers(ReplicaId origin, long counter) {
-        int index = indexOf(origins, origins.length, origin);
+        int index = BinarySearch.indexOf(origins, origins.length, origin);
         return index >= 0 && Intervals.contains(numbers[index], counter);
     }
 
     @Override
     public long contiguous(ReplicaId origin) {
-        int index = indexOf(origins, origins.length, origin);
+        int index = BinarySearch.indexOf(origins, origins.length, origin);
         return index < 0 ? 0 : Intervals.prefix(numbers[index]);
     }
 
     @Override
     public long alikeUntil(ReplicaId origin, long low, long high) {
-        int index = indexOf(origins, origins.length, origin);
+        int index = BinarySearch.indexOf(origins, origins.length, origin);
         return index < 0 ? high : Intervals.alikeUntil(numbers[index], low, high);
-    }
-
-    /* returns the index of an origin, or -(insertion point + 1) */
-    static int indexOf(ReplicaId[] origins, int size, ReplicaId origin) {
-        int low = 0;
-        int high = size - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = origins[middle].compareTo(origin);
-            if (order == 0) {
-                return middle;
-            }
-            if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -(low + 1);
     }
 
     /**
@@ -176,7 +158,7 @@ public final class CausalContext implements DotCover {
      */
     public boolean covers(CausalContext other) {
         for (int index = 0; index < other.origins.length; index++) {
-            int mine = indexOf(origins, origins.length, other.origins[index]);
+            int mine = BinarySearch.indexOf(origins, origins.length, other.origins[index]);
             if (mine < 0 || !Intervals.containsAll(numbers[mine], other.numbers[index])) {
                 return false;
             }
@@ -209,7 +191,7 @@ public final class CausalContext implements DotCover {
         long[][] newNumbers = new long[origins.length][];
         int size = 0;
         for (int index = 0; index < origins.length; index++) {
-            int theirs = indexOf(other.origins, other.origins.length, origins[index]);
+            int theirs = BinarySearch.indexOf(other.origins, other.origins.length, origins[index]);
             long[] left = theirs < 0 ? numbers[index] : Intervals.minus(numbers[index], other.numbers[theirs]);
             if (left.length > 0) {
                 newOrigins[size] = origins[index];
@@ -275,7 +257,7 @@ public final class CausalContext implements DotCover {
      * @return its highest event in this context, 0 if none
      */
     public long max(ReplicaId origin) {
-        int index = indexOf(origins, origins.length, origin);
+        int index = BinarySearch.indexOf(origins, origins.length, origin);
         return index < 0 ? 0 : Intervals.max(numbers[index]);
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.causality;
 
 import java.util.Arrays;
+import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,17 +25,21 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     private static final int MIN_EQUAL = 8;
 
     private long[] words;
-    private final ReplicaDictionary dictionary;
+    /** The maximum number of replicas; dots of further replicas are stored as objects. */
+    static final int MAX_REPLICAS = 1 << 16;
+
+    /* the replicas, numbered in the order of their first dots */
+    private final Numbering<ReplicaId> dictionary;
     private Object @Nullable [] beside;
 
     DotColumn() {
         words = new long[0];
-        dictionary = new ReplicaDictionary();
+        dictionary = new Numbering<>();
     }
 
     DotColumn(DotColumn<S> original) {
         words = original.words.clone();
-        dictionary = original.dictionary.copy();
+        dictionary = new Numbering<>(original.dictionary);
         beside = original.beside == null ? null : original.beside.clone();
     }
 
@@ -71,8 +76,14 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     /** Called before a row is removed. */
     void leaving(int row) {}
 
-    final ReplicaDictionary dictionary() {
+    final Numbering<ReplicaId> dictionary() {
         return dictionary;
+    }
+
+    /* assigns a number if necessary; returns -1 if there is none left */
+    private int numberOf(ReplicaId origin) {
+        int number = dictionary.find(origin);
+        return number >= 0 || dictionary.size() == MAX_REPLICAS ? number : dictionary.add(origin);
     }
 
     /** Returns whether the store in a row is a single dot, packed into its word. */
@@ -92,7 +103,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /** Returns whether the store in a row is exactly this dot. */
     final boolean isOne(int row, ReplicaId origin, long counter) {
-        return counter(row) == counter && dictionary.origin(origin(row)).equals(origin);
+        return counter(row) == counter && dictionary.get(origin(row)).equals(origin);
     }
 
     /**
@@ -124,12 +135,12 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /** Returns whether a cover contains the dot in a row, which must be a single dot. */
     final boolean isCovered(int row, DotCover cover) {
-        return cover.covers(dictionary.origin(origin(row)), counter(row));
+        return cover.covers(dictionary.get(origin(row)), counter(row));
     }
 
     /** Puts a dot into a row, without its payload, and returns whether it fits. */
     final boolean place(int row, ReplicaId origin, long counter) {
-        int number = counter > COUNTER ? -1 : dictionary.findOrAdd(origin);
+        int number = counter > COUNTER ? -1 : numberOf(origin);
         if (number < 0) {
             return false;
         }
@@ -151,7 +162,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final void take(int row, DotColumn<S> from, int fromRow) {
         if (!from.isOne(fromRow)) {
             set(row, from.get(fromRow));
-        } else if (place(row, from.dictionary.origin(from.origin(fromRow)), from.counter(fromRow))) {
+        } else if (place(row, from.dictionary.get(from.origin(fromRow)), from.counter(fromRow))) {
             takePayload(row, from, fromRow);
         } else {
             setBeside(row, from.get(fromRow));
@@ -195,7 +206,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final S get(int row) {
         long word = words[row];
         if ((word & COUNTER) != 0) {
-            return store(row, dictionary.origin((int) (word >>> COUNTER_BITS)), word & COUNTER);
+            return store(row, dictionary.get((int) (word >>> COUNTER_BITS)), word & COUNTER);
         }
         return word == BESIDE ? (S) beside[row] : emptyStore();
     }
@@ -211,7 +222,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     @Override
     final void forEachDot(int row, DotConsumer action) {
         if (isOne(row)) {
-            action.accept(dictionary.origin(origin(row)), counter(row));
+            action.accept(dictionary.get(origin(row)), counter(row));
         } else {
             get(row).forEachDot(action);
         }

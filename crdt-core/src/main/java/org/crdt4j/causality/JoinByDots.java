@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,10 +155,10 @@ final class JoinByDots<K, S extends DotStore<S>> {
     }
 
     /** Returns, for each replica of a palette, the event up to which all are covered. */
-    private static long[] contiguous(ReplicaDictionary dictionary, DotCover cover) {
+    private static long[] contiguous(Numbering<ReplicaId> dictionary, DotCover cover) {
         long[] contiguous = new long[dictionary.size()];
         for (int number = 0; number < contiguous.length; number++) {
-            contiguous[number] = cover.contiguous(dictionary.origin(number));
+            contiguous[number] = cover.contiguous(dictionary.get(number));
         }
         return contiguous;
     }

@@ -2,6 +2,7 @@
 package org.crdt4j.causality;
 
 import java.util.Arrays;
+import org.crdt4j.internal.Numbering;
 
 /** The dots in the rows of a column as bitmaps: one bit for each event of a replica whose events are dense enough. */
 final class LiveDots {
@@ -11,11 +12,11 @@ final class LiveDots {
     private static final int MAX_BITS_PER_ROW = 64;
     private static final long[] NO_BITS = {};
 
-    private final ReplicaDictionary dictionary;
+    private final Numbering<ReplicaId> dictionary;
     private final long[] least;
     private final long[][] bits;
 
-    private LiveDots(ReplicaDictionary dictionary, long[] least, long[][] bits) {
+    private LiveDots(Numbering<ReplicaId> dictionary, long[] least, long[][] bits) {
         this.dictionary = dictionary;
         this.least = least;
         this.bits = bits;
@@ -23,11 +24,11 @@ final class LiveDots {
 
     /** Creates an empty set of dots. */
     LiveDots() {
-        this(new ReplicaDictionary(), new long[0], new long[0][]);
+        this(new Numbering<>(), new long[0], new long[0][]);
     }
 
     static LiveDots of(DotColumn<?> column, int rows) {
-        ReplicaDictionary dictionary = column.dictionary();
+        Numbering<ReplicaId> dictionary = column.dictionary();
         long[] least = new long[dictionary.size()];
         long[] greatest = new long[dictionary.size()];
         Arrays.fill(least, Long.MAX_VALUE);
@@ -81,10 +82,10 @@ final class LiveDots {
     }
 
     /** Returns the index here of each replica of another palette, -1 if it is unknown. */
-    int[] numbersOf(ReplicaDictionary other) {
+    int[] numbersOf(Numbering<ReplicaId> other) {
         int[] numbers = new int[other.size()];
         for (int number = 0; number < numbers.length; number++) {
-            numbers[number] = dictionary.find(other.origin(number));
+            numbers[number] = dictionary.find(other.get(number));
         }
         return numbers;
     }

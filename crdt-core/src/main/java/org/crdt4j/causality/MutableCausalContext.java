@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.Arrays;
 import java.util.Objects;
+import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.internal.GrowingIntervals;
 import org.crdt4j.internal.Intervals;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ public final class MutableCausalContext implements DotCover {
         if (index < size && origins[index].equals(origin)) {
             return index;
         }
-        index = CausalContext.indexOf(origins, size, origin);
+        index = BinarySearch.indexOf(origins, size, origin);
         if (index >= 0) {
             recent = index;
         }
@@ -111,7 +112,7 @@ public final class MutableCausalContext implements DotCover {
      */
     public boolean covers(CausalContext other) {
         for (int index = 0; index < other.origins.length; index++) {
-            int mine = CausalContext.indexOf(origins, size, other.origins[index]);
+            int mine = BinarySearch.indexOf(origins, size, other.origins[index]);
             if (mine < 0) {
                 return false;
             }

@@ -240,7 +240,7 @@ public final class TimedWrites {
                         event,
                         time,
                         value,
-                        column.dictionary().origin(column.origin(place)),
+                        column.dictionary().get(column.origin(place)),
                         column.counter(place));
         table.putAt(place, hash, write);
         return write;

@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.crdt.WireInput;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +27,6 @@ final class Containers {
             entry(Tag.PRESENT, new Present()));
 
     private Containers() {}
-
-    private static void checkCollisions(Collection<?> keys) {
-        if (Collisions.isExcessive(keys)) {
-            throw new LimitExceededException("a set or map with more than " + Collisions.MAX_EQUAL_HASHES
-                    + " elements or keys of the same hash code: give their class a better hashCode");
-        }
-    }
 
     private static final class Lists implements ValueFormat<List<?>> {
 
@@ -74,7 +65,7 @@ final class Containers {
                 out.writeKeyPart(elements[index]);
                 ends[index] = out.bytes().size();
             }
-            checkCollisions(set);
+            Collisions.check(set);
             out.sortEntries(starts, ends);
         }
 
@@ -91,7 +82,7 @@ final class Containers {
                 elements.add(in.readKeyPart());
                 order.check(start);
             }
-            checkCollisions(elements);
+            Collisions.check(elements);
             Set<Object> set = new LinkedHashSet<>(elements);
             if (set.size() < size) {
                 throw WireInput.corrupt("a set with two equal elements");
@@ -115,7 +106,7 @@ final class Containers {
                 ends[index] = out.bytes().size();
                 out.writePart(each.getValue());
             }
-            checkCollisions(map.keySet());
+            Collisions.check(map.keySet());
             out.sortEntries(starts, ends);
         }
 
@@ -134,7 +125,7 @@ final class Containers {
                 order.check(start);
                 values.add(in.readPart());
             }
-            checkCollisions(keys);
+            Collisions.check(keys);
             Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
             for (int index = 0; index < size; index++) {
                 entries.put(keys.get(index), values.get(index));

@@ -2,28 +2,22 @@
 package org.crdt4j.codec;
 
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /** Reads messages one after the other, or refuses them. */
 final class MessageReader implements WireInput {
 
-    private static final int FEW = 8;
-
     private final ByteReader bytes;
     private final ValueReader values;
     private @Nullable HybridTimestamp notAfter;
-    private int known;
-    private @Nullable Set<ReplicaId> many;
 
-    /* those up to `known` are of this message; the one after may be of the last message, and mostly comes again */
-    private ReplicaId[] replicas = new ReplicaId[4];
+    private final Numbering<ReplicaId> replicas = new Numbering<>();
     private long[] lastCounters = new long[4];
     private long lastTimestamp;
     private HybridTimestamp latest = HybridTimestamp.ZERO;
@@ -54,10 +48,9 @@ final class MessageReader implements WireInput {
 
     /** Forgets a message that was read as a whole, and says whether the next one may be read: not after one of many replicas, which take room. */
     boolean end() {
-        boolean isSmall = known <= FEW;
-        Arrays.fill(lastCounters, 0, Math.min(known, lastCounters.length), 0);
-        known = 0;
-        many = null;
+        boolean isSmall = replicas.size() <= Numbering.FEW;
+        Arrays.fill(lastCounters, 0, replicas.size(), 0);
+        replicas.clear();
         lastTimestamp = 0;
         latest = HybridTimestamp.ZERO;
         notAfter = null;
@@ -91,12 +84,12 @@ final class MessageReader implements WireInput {
 
     @Override
     public ReplicaId readReplica() {
-        int index = readIndex(); // may replace the array
-        return replicas[index];
+        return replicas.get(readIndex());
     }
 
     private int readIndex() {
         long index = bytes.readCount();
+        int known = replicas.size();
         if (index > known) {
             throw WireInput.corrupt("replica " + index + " of " + known);
         }
@@ -116,34 +109,17 @@ final class MessageReader implements WireInput {
         if (incarnation > Integer.MAX_VALUE) {
             throw WireInput.corrupt("incarnation " + incarnation);
         }
-        @Nullable ReplicaId last = index < replicas.length ? replicas[index] : null;
+        ReplicaId last = replicas.previousNext(); // consecutive messages mostly name the same replicas
         ReplicaId replica = last != null && last.id() == id && last.incarnation() == incarnation
                 ? last
                 : new ReplicaId(id, (int) incarnation);
-        if (!isNew(replica)) {
+        if (replicas.find(replica) >= 0) {
             throw WireInput.corrupt("replica " + replica + " is defined twice");
         }
-        if (index == replicas.length) {
-            replicas = Arrays.copyOf(replicas, 2 * index);
+        if (index == lastCounters.length) {
             lastCounters = Arrays.copyOf(lastCounters, 2 * index);
         }
-        replicas[index] = replica;
-        known++;
-    }
-
-    private boolean isNew(ReplicaId replica) {
-        if (known >= FEW) {
-            if (many == null) {
-                many = new HashSet<>(Arrays.asList(replicas).subList(0, known));
-            }
-            return many.add(replica);
-        }
-        for (int index = 0; index < known; index++) {
-            if (replicas[index].equals(replica)) {
-                return false;
-            }
-        }
-        return true;
+        replicas.add(replica);
     }
 
     @Override
@@ -155,7 +131,7 @@ final class MessageReader implements WireInput {
             throw WireInput.corrupt("event number " + counter);
         }
         lastCounters[index] = counter;
-        return reader.read(replicas[index], counter);
+        return reader.read(replicas.get(index), counter);
     }
 
     @Override

@@ -2,13 +2,11 @@
 package org.crdt4j.codec;
 
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.LimitExceededException;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.Numbering;
 
 /** Writes one message. */
 final class MessageWriter implements WireOutput {
@@ -16,16 +14,11 @@ final class MessageWriter implements WireOutput {
     /* A replica is written in full and gets the next index when it is first used; later only its index is written. Likewise, dots and times
      * are written as differences from the preceding ones. */
 
-    private static final int FEW = 8;
-
     private final ByteWriter bytes;
     private final ValueWriter values;
     private final ValueClasses classes;
-    private @Nullable ReplicaId[] replicas = new ReplicaId[4];
+    private final Numbering<ReplicaId> replicas = new Numbering<>();
     private long[] lastCounters = new long[4];
-    private int known;
-    private int recent;
-    private @Nullable Map<ReplicaId, Integer> indices;
     private long lastTimestamp;
 
     MessageWriter(Limits limits, ValueClasses classes) {
@@ -38,16 +31,12 @@ final class MessageWriter implements WireOutput {
     /** Starts a new message. Only the buffer is kept. */
     void reset() {
         bytes.reset();
-        if (known <= FEW) {
-            Arrays.fill(replicas, 0, known, null);
-            Arrays.fill(lastCounters, 0, known, 0);
+        if (replicas.size() <= Numbering.FEW) {
+            Arrays.fill(lastCounters, 0, replicas.size(), 0);
         } else {
-            replicas = new ReplicaId[FEW];
-            lastCounters = new long[FEW];
+            lastCounters = new long[Numbering.FEW];
         }
-        known = 0;
-        recent = 0;
-        indices = null;
+        replicas.clear();
         lastTimestamp = 0;
         bytes.write(Codec.FORMAT_VERSION);
     }
@@ -86,56 +75,27 @@ final class MessageWriter implements WireOutput {
     }
 
     private int writeIndex(ReplicaId replica) {
-        if (recent < known && replica.equals(replicas[recent])) {
-            bytes.writeVarint(recent);
-            return recent;
+        int index = replicas.find(replica);
+        if (index < 0) {
+            return define(replica);
         }
-        int index = indexOf(replica);
         bytes.writeVarint(index);
-        if (index == known) {
-            define(replica, index);
-        }
-        recent = index;
         return index;
     }
 
-    /* returns the next index if the replica is new */
-    private int indexOf(ReplicaId replica) {
-        if (indices != null) {
-            return indices.getOrDefault(replica, known);
-        }
-        int index = 0;
-        while (index < known && !replica.equals(replicas[index])) {
-            index++;
-        }
-        return index;
-    }
-
-    private void define(ReplicaId replica, int index) {
+    private int define(ReplicaId replica) {
+        int index = replicas.size();
         if (index == bytes.limits().maxReplicas()) {
             throw new LimitExceededException("a message about more than maxReplicas = "
                     + bytes.limits().maxReplicas() + " replicas: raise the limit at every replica");
         }
+        bytes.writeVarint(index);
         bytes.writeFixed(replica.id(), 8);
         bytes.writeVarint(replica.incarnation());
-        if (index == replicas.length) {
-            replicas = Arrays.copyOf(replicas, 2 * index);
+        if (index == lastCounters.length) {
             lastCounters = Arrays.copyOf(lastCounters, 2 * index);
         }
-        replicas[index] = replica;
-        known++;
-        noteIndex(replica, index);
-    }
-
-    private void noteIndex(ReplicaId replica, int index) {
-        if (indices != null) {
-            indices.put(replica, index);
-        } else if (known > FEW) {
-            indices = new HashMap<>();
-            for (int each = 0; each < known; each++) {
-                indices.put(replicas[each], each);
-            }
-        }
+        return replicas.add(replica);
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.BinarySearch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,21 +213,7 @@ public final class CountStore implements DotStore<CountStore> {
 
     /* returns the index of a replica's entry, or -1 - insertion point */
     private int indexOf(ReplicaId origin) {
-        int low = 0;
-        int high = entries.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = entries.get(middle).origin.compareTo(origin);
-            if (order == 0) {
-                return middle;
-            }
-            if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -1 - low;
+        return BinarySearch.indexOf(entries, entry -> entry.origin, origin);
     }
 
     private NavigableMap<ReplicaId, Entry> byOrigin() {

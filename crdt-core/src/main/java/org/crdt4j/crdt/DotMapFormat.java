@@ -6,6 +6,7 @@ import java.util.List;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.internal.Collisions;
 
 /** The format of dot maps: the stores as a column, then the keys as a column. */
 final class DotMapFormat<K, S extends DotStore<S>> implements WireFormat<DotMap<K, S>> {
@@ -32,7 +33,7 @@ final class DotMapFormat<K, S extends DotStore<S>> implements WireFormat<DotMap<
 
     @Override
     public void write(DotMap<K, S> map, WireOutput out) {
-        KeyedFormat.checkCollisions(map.keys());
+        Collisions.check(map.keys());
         int size = map.size();
         out.writeCount(map.isPartial() ? 1 : 0);
         out.writeSize(size);
@@ -61,7 +62,7 @@ final class DotMapFormat<K, S extends DotStore<S>> implements WireFormat<DotMap<
         for (int index = 0; index < size; index++) {
             keys.add(readKey(in));
         }
-        KeyedFormat.checkCollisions(keys);
+        Collisions.check(keys);
         try {
             return DotMap.of(keys, stores, partial);
         } catch (IllegalArgumentException refusal) {

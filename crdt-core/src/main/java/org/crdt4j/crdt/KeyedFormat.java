@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
 
 /** The formats of plain sets and maps. Keys are written in the order of their bytes. */
@@ -20,15 +19,8 @@ final class KeyedFormat {
 
     private KeyedFormat() {}
 
-    static void checkCollisions(Collection<?> keys) {
-        if (Collisions.isExcessive(keys)) {
-            throw new LimitExceededException("more than " + Collisions.MAX_EQUAL_HASHES
-                    + " keys with the same hash code: give their class a better hashCode");
-        }
-    }
-
     private static <K> List<K> ordered(Collection<K> keys, WireOutput out) {
-        checkCollisions(keys);
+        Collisions.check(keys);
         Map<byte[], K> byBytes = new TreeMap<>(Arrays::compareUnsigned);
         keys.forEach(key -> byBytes.put(out.keyBytes(key), key));
         return List.copyOf(byBytes.values());
@@ -40,7 +32,7 @@ final class KeyedFormat {
         for (int left = size; left > 0; left--) {
             keys.add((K) in.readKey());
         }
-        checkCollisions(keys);
+        Collisions.check(keys);
         return keys;
     }
 

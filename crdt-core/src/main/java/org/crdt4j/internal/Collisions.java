@@ -5,6 +5,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import org.crdt4j.error.LimitExceededException;
 
 /** Protects hash tables against keys that were chosen to collide. */
 public final class Collisions {
@@ -13,12 +14,20 @@ public final class Collisions {
      * Otherwise it takes O(n), and O(n^2) to build the table. Lists and records with equal hashes are easy to construct. */
 
     /** The maximum number of keys with the same hash if they are not Comparable. */
-    public static final int MAX_EQUAL_HASHES = 1_024;
+    static final int MAX_EQUAL_HASHES = 1_024;
 
     private Collisions() {}
 
+    /** Throws a {@link LimitExceededException} if building a hash table of these keys would take excessively long. */
+    public static void check(Collection<?> keys) {
+        if (isExcessive(keys)) {
+            throw new LimitExceededException("more than " + MAX_EQUAL_HASHES
+                    + " keys or elements with the same hash code: give their class a better hashCode");
+        }
+    }
+
     /** Returns whether building a hash table of these keys would take excessively long. */
-    public static boolean isExcessive(Collection<?> keys) {
+    static boolean isExcessive(Collection<?> keys) {
         if (keys.size() <= MAX_EQUAL_HASHES || isOrdered(keys)) {
             return false;
         }

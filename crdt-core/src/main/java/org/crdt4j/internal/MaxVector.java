@@ -113,33 +113,15 @@ public final class MaxVector<K extends Comparable<? super K>> {
 
     /** Returns the value of a key, 0 if it is absent. */
     public long get(K key) {
-        int index = indexOf(key);
+        int index = BinarySearch.indexOf(keys, keys.length, key);
         return index < 0 ? 0 : values[index];
-    }
-
-    private int indexOf(K key) {
-        int low = 0;
-        int high = keys.length - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = key(middle).compareTo(key);
-            if (order == 0) {
-                return middle;
-            }
-            if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -(low + 1);
     }
 
     /** Returns this vector with a key raised to at least a value. */
     public MaxVector<K> with(K key, long value) {
         Objects.requireNonNull(key, "key");
         checkValue(value);
-        int index = indexOf(key);
+        int index = BinarySearch.indexOf(keys, keys.length, key);
         if (value == 0 || (index >= 0 && values[index] >= value)) {
             return this;
         }

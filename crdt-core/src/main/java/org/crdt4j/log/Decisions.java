@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogEntry;
+import org.crdt4j.internal.BinarySearch;
 
 /**
  * The events of a ledger in order, each with the stock that remains after it. Units above 0 were restocked, units below 0 were reserved.
@@ -147,17 +148,7 @@ final class Decisions {
 
     /* returns the number of events before a time, or up to and including it */
     private int count(HybridTimestamp time, boolean included) {
-        int low = 0;
-        int high = rows.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (rows.get(middle).entry.time().compareTo(time) < (included ? 1 : 0)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.countLeading(rows, row -> row.entry.time().compareTo(time) < (included ? 1 : 0));
     }
 
     /** Returns the decision on a known reservation. */

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogEntry;
+import org.crdt4j.internal.BinarySearch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,17 +180,8 @@ final class Timeline<E> {
 
     /** Returns the number of leading entries that are earlier than a time, together with all their ancestors. */
     int countBefore(HybridTimestamp time) {
-        int low = 0;
-        int high = order.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (order.get(middle).top().entry().time().compareTo(time) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.countLeading(
+                order, placed -> placed.top().entry().time().compareTo(time) < 0);
     }
 
     /** Returns the waiting entries, by time and dot. */

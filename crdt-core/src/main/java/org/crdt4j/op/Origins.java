@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ final class Origins<O> {
     }
 
     private int place(ReplicaId id) {
-        long mixed = (id.id() + id.incarnation()) * 0x9E3779B97F4A7C15L;
+        long mixed = (id.id() + id.incarnation()) * SplitMix.GOLDEN;
         return (int) (mixed >>> 32) & places.length - 1;
     }
 

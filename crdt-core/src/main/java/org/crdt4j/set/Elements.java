@@ -14,7 +14,6 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
 import org.crdt4j.internal.Halving;
 
@@ -162,7 +161,7 @@ public final class Elements<E> implements Delta<Elements<E>> {
 
         @Override
         public void write(Elements<E> elements, WireOutput out) {
-            checkCollisions(elements.all);
+            Collisions.check(elements.all);
             out.writeSize(elements.size());
             if (elements.size() == 1) {
                 elements.all.forEach(out::writeKey);
@@ -174,13 +173,6 @@ public final class Elements<E> implements Delta<Elements<E>> {
             entries.forEach(entry -> out.writeKey(entry.element));
         }
 
-        private static void checkCollisions(Collection<?> elements) {
-            if (Collisions.isExcessive(elements)) {
-                throw new LimitExceededException("more than " + Collisions.MAX_EQUAL_HASHES
-                        + " elements with the same hash code: give their class a better hashCode");
-            }
-        }
-
         @Override
         public Elements<E> read(WireInput in) {
             List<E> elements = new ArrayList<>();
@@ -189,7 +181,7 @@ public final class Elements<E> implements Delta<Elements<E>> {
                 E element = (E) in.readKey();
                 elements.add(element);
             }
-            checkCollisions(elements);
+            Collisions.check(elements);
             Set<E> all = new HashSet<>(elements);
             if (all.size() < elements.size()) {
                 throw WireInput.corrupt("an element that is repeated");

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Collisions;
 import org.jspecify.annotations.Nullable;
 
@@ -96,10 +95,7 @@ record BaseTree<N, V>(List<Entry<N, V>> entries, int tops) {
     private static <N> void checkIds(List<? extends Entry<N, ?>> entries) {
         List<N> ids = new ArrayList<>(entries.size());
         entries.forEach(entry -> ids.add(entry.id()));
-        if (Collisions.isExcessive(ids)) {
-            throw new LimitExceededException("more than " + Collisions.MAX_EQUAL_HASHES
-                    + " nodes with the same hash code: give their class a better hashCode");
-        }
+        Collisions.check(ids);
         Set<N> distinct = new HashSet<>(ids);
         if (distinct.size() < ids.size()) {
             throw WireInput.corrupt("a tree with one node in two places");

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.BinarySearch;
 import org.crdt4j.tree.Forest.Step;
 import org.jspecify.annotations.Nullable;
 
@@ -102,17 +103,7 @@ final class MoveLog<N, V> {
         if (steps.isEmpty() || last().compareTo(stamp) < 0) {
             return steps.size();
         }
-        int low = 0;
-        int high = steps.size() - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (steps.get(middle).logged().stamp().compareTo(stamp) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.countLeading(steps, step -> step.logged().stamp().compareTo(stamp) < 0);
     }
 
     int size() {

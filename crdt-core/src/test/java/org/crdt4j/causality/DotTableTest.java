@@ -165,7 +165,7 @@ class DotTableTest {
 
     @Test
     void replicasBeyondThePalette_areKeptBeside() {
-        int many = ReplicaDictionary.MAX + 10;
+        int many = DotColumn.MAX_REPLICAS + 10;
         Owner owner = new Owner();
         DotMap<Integer, DotSet> table = DotMap.<Integer, DotSet>empty().ownedBy(owner);
         for (int number = 0; number < many; number++) {

@@ -31,6 +31,7 @@ final class HouseRulesTest {
                     Set.of(
                             "antientropy",
                             "dissemination",
+                            "internal",
                             "member",
                             "membership",
                             "message",
@@ -39,11 +40,12 @@ final class HouseRulesTest {
                             "transport")),
             Map.entry("metrics", Set.of("member", "node", "reason")),
             Map.entry("antientropy", Set.of("message")),
-            Map.entry("dissemination", Set.of("message")),
-            Map.entry("membership", Set.of("member", "message", "reason")),
+            Map.entry("dissemination", Set.of("internal", "message")),
+            Map.entry("membership", Set.of("internal", "member", "message", "reason")),
             Map.entry("security", Set.of("message", "reason")),
             Map.entry("transport", Set.of("message", "reason", "security")),
             Map.entry("message", Set.of("member", "reason")),
+            Map.entry("internal", Set.of()),
             Map.entry("member", Set.of()),
             Map.entry("reason", Set.of()),
             Map.entry("storage", Set.of()));

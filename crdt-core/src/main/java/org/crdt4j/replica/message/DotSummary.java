@@ -12,6 +12,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,8 +142,8 @@ public final class DotSummary {
     }
 
     private void toggle(int origin, long counter) {
-        long hash = mix(counter + mix(origin));
-        int check = (int) mix(hash);
+        long hash = SplitMix.next(counter + SplitMix.next(origin));
+        int check = (int) SplitMix.next(hash);
         int part = checks.length / PARTS;
         for (int index = 0; index < PARTS; index++) {
             int cell = index * part + (int) (((hash >>> (16 * index) & 0xFFFF) * part) >>> 16);
@@ -152,18 +153,10 @@ public final class DotSummary {
         }
     }
 
-    /* the finaliser of SplitMix64 */
-    private static long mix(long value) {
-        long mixed = value + 0x9E3779B97F4A7C15L;
-        mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-        return mixed ^ (mixed >>> 31);
-    }
-
     private boolean isAlone(int cell, int knownOrigins) {
         return origins[cell] < knownOrigins
                 && counters[cell] > 0
-                && checks[cell] == (int) mix(mix(counters[cell] + mix(origins[cell])));
+                && checks[cell] == (int) SplitMix.next(SplitMix.next(counters[cell] + SplitMix.next(origins[cell])));
     }
 
     /**

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
+import static org.crdt4j.internal.SplitMix.GOLDEN;
+import static org.crdt4j.internal.SplitMix.mix;
+
 import org.crdt4j.causality.ReplicaId;
 
 /**
@@ -16,8 +19,6 @@ public record Fingerprint(long high, long low) {
      * no defence against a member that forges dots on purpose. */
 
     public static final Fingerprint ZERO = new Fingerprint(0, 0);
-
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     public Fingerprint plus(Fingerprint other) {
         return new Fingerprint(high + other.high, low + other.low);
@@ -51,11 +52,5 @@ public record Fingerprint(long high, long low) {
     @Override
     public String toString() {
         return String.format("%016x%016x", high, low);
-    }
-
-    private static long mix(long value) {
-        long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-        return mixed ^ (mixed >>> 31);
     }
 }

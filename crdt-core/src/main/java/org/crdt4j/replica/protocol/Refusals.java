@@ -3,6 +3,7 @@ package org.crdt4j.replica.protocol;
 
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.SplitMix;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 
@@ -13,9 +14,6 @@ public final class Refusals {
     private static final int LONGEST = 32;
     private static final int FEW = 8;
     private static final int LONGEST_WITH_NEWS = 4;
-
-    /* as a part of 2^64 */
-    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     private final ReplicaState state;
     private final ReplicaCounters counters;
@@ -62,7 +60,7 @@ public final class Refusals {
     private boolean isTurn(long longest) {
         long distance = Math.min(longest, Long.highestOneBit(repetitions));
         return distance <= 1
-                || Long.numberOfLeadingZeros(repetitions * GOLDEN_RATIO) >= Long.numberOfTrailingZeros(distance);
+                || Long.numberOfLeadingZeros(repetitions * SplitMix.GOLDEN) >= Long.numberOfTrailingZeros(distance);
     }
 
     private boolean hasMore(VersionVector theirs) {

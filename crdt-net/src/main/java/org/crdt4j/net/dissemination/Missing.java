@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.internal.BoundedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,14 +47,7 @@ final class Missing {
     private final Map<Long, Delta> deltas = new LinkedHashMap<>();
 
     /** The peer that was asked last for each announced delta. */
-    private final Map<Long, ReplicaId> requests = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, ReplicaId> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<Long, ReplicaId> requests = new BoundedMap<>(MOST);
 
     /** Starts with no missing delta; {@code roundTrip} returns the round-trip time to a peer. */
     Missing(ToLongFunction<ReplicaId> roundTrip) {

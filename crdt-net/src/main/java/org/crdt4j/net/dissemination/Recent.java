@@ -3,6 +3,7 @@ package org.crdt4j.net.dissemination;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.crdt4j.net.internal.BoundedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The latest deltas: the identifiers of those seen, and the newest ones whole. Bounded. Not thread-safe. */
@@ -17,14 +18,7 @@ final class Recent {
     private static final long MIX_1 = 0xFF51AFD7ED558CCDL;
     private static final long MIX_2 = 0xC4CEB9FE1A85EC53L;
 
-    private final Map<Long, Boolean> seen = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
-            return size() > SEEN;
-        }
-    };
+    private final Map<Long, Boolean> seen = new BoundedMap<>(SEEN);
     private final Map<Long, byte[]> kept = new LinkedHashMap<>();
     private int keptBytes;
 

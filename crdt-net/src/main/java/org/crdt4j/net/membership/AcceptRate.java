@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.membership;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.crdt4j.net.internal.BoundedMap;
 
 /**
  * Limits how often one source may connect: a number of times at once, and a number of times per second after that. A source is an IPv4
@@ -19,14 +19,7 @@ public final class AcceptRate {
 
     private final int burst;
     private final double perNano;
-    private final Map<String, Allowance> allowances = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Allowance> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<String, Allowance> allowances = BoundedMap.leastRecentlyUsed(REMEMBERED);
 
     /**
      * Starts with a full allowance for every source.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.membership;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.message.Identity;
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +18,9 @@ public final class Bindings {
     private static final int REMEMBERED = 1000;
 
     /** Maps certificates and names to the number of the replica. */
-    private final Map<String, Long> owners = remembering();
+    private final Map<String, Long> owners = new BoundedMap<>(2 * REMEMBERED);
 
-    private final Map<Long, String> names = remembering();
-
-    private static <K, V> Map<K, V> remembering() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > 2 * REMEMBERED;
-            }
-        };
-    }
+    private final Map<Long, String> names = new BoundedMap<>(2 * REMEMBERED);
 
     /**
      * Checks a peer against the earlier bindings.

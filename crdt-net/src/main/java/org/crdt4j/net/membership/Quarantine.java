@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.membership;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.internal.BoundedMap;
 
 /**
  * Peers that have sent invalid data and are refused for a while. They are identified by replica, not by address: many may share an address,
@@ -13,14 +13,7 @@ public final class Quarantine {
     private static final int REMEMBERED = 1000;
 
     private final long nanos;
-    private final Map<ReplicaId, Long> ends = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ReplicaId, Long> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<ReplicaId, Long> ends = new BoundedMap<>(REMEMBERED);
 
     /**
      * Starts empty.

@@ -3,13 +3,13 @@ package org.crdt4j.net.node;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.member.MemberState;
 
 /**
@@ -27,14 +27,7 @@ final class ClusterLog implements NodeListener {
     private final Lock lock = new ReentrantLock();
 
     /** Members that were seen alive: true while they are alive, false after they have died. */
-    private final Map<ReplicaId, Boolean> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ReplicaId, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<ReplicaId, Boolean> known = new BoundedMap<>(REMEMBERED);
 
     private int links;
     private long aloneSince;

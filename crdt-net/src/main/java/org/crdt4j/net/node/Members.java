@@ -2,13 +2,13 @@
 package org.crdt4j.net.node;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.Membership;
 import org.crdt4j.net.membership.MembershipCounters;
@@ -53,14 +53,7 @@ final class Members {
     private boolean lookAround;
 
     /** Until when not to dial members that keep only a few links and have enough of them. */
-    private final Map<ReplicaId, Long> contentUntil = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ReplicaId, Long> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<ReplicaId, Long> contentUntil = new BoundedMap<>(REMEMBERED);
 
     Members(
             Identity self,

@@ -4,7 +4,6 @@ package org.crdt4j.net.node;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +14,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Divergence;
@@ -41,23 +41,9 @@ final class NodeLog implements NodeListener {
     private final LongSupplier now;
     private final ClusterLog company;
     private final Lock lock = new ReentrantLock();
-    private final Map<String, Long> lastTimes = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+    private final Map<String, Long> lastTimes = new BoundedMap<>(REMEMBERED);
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
-
-    private final Map<String, Boolean> firstTimes = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<String, Boolean> firstTimes = new BoundedMap<>(REMEMBERED);
 
     NodeLog(String name, String cluster, LongSupplier now) {
         this.name = name;

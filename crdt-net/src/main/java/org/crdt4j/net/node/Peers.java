@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.antientropy.AntiEntropy;
 import org.crdt4j.net.dissemination.Dissemination;
+import org.crdt4j.net.internal.BoundedMap;
 import org.crdt4j.net.membership.Bindings;
 import org.crdt4j.net.membership.Quarantine;
 import org.crdt4j.net.membership.Roster;
@@ -36,14 +36,7 @@ final class Peers {
     private final AntiEntropy antiEntropy;
     private final Dissemination dissemination;
     private final Members members;
-    private final Map<ReplicaId, Boolean> linkedBefore = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ReplicaId, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<ReplicaId, Boolean> linkedBefore = new BoundedMap<>(REMEMBERED);
     private boolean metItself;
     private long knownDeadline = Long.MAX_VALUE;
 
