@@ -15,6 +15,8 @@ public final class Main {
     static final int EXIT_DONE = 0;
     static final int EXIT_USAGE = 2;
 
+    private static final String LOG_FORMAT = "java.util.logging.SimpleFormatter.format";
+
     private static final List<Command> COMMANDS = List.of(
             new Command(
                     "demo",
@@ -33,7 +35,7 @@ public final class Main {
                     "node", "--name NAME [...]", NodeCommand.USAGE, "a durable replica with a shell", NodeCommand::run),
             new Command(
                     "inspect",
-                    "[--port PORT] [--seeds HOST:PORT] [...]",
+                    "[--seeds HOST:PORT] [...]",
                     InspectCommand.USAGE,
                     "a page about a cluster",
                     InspectCommand::run),
@@ -49,6 +51,7 @@ public final class Main {
      * @param arguments the command and its options
      */
     public static void main(String[] arguments) {
+        System.getProperties().putIfAbsent(LOG_FORMAT, "%1$tF %1$tT %4$s %5$s%6$s%n"); // one line instead of two
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         System.exit(run(List.of(arguments), out, err));

@@ -47,7 +47,8 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
             servers.put(node, new EditorServer(node, port, this));
         } catch (BindException e) {
             node.close();
-            throw new IOException("port " + port + " is in use or not allowed; choose another one with --port", e);
+            throw new IOException(
+                    "cannot listen on port " + port + ": " + e.getMessage() + "; choose another one with --port", e);
         }
     }
 

@@ -152,7 +152,9 @@ public final class CsvInput {
         for (String column : wanted) {
             int index = names.indexOf(column);
             if (index < 0) {
-                throw new InputException(name + ": has no column " + column + " in its first line");
+                throw new InputException(name + ": has no column " + column
+                        + " in its first line, which must be the header; it begins with "
+                        + Row.shown(String.join(", ", names)));
             }
             if (index != names.lastIndexOf(column)) {
                 throw new InputException(name + ": has two columns " + column);
@@ -236,7 +238,8 @@ public final class CsvInput {
             try {
                 long number = Long.parseLong(whole.matches() ? whole.group(1) : text);
                 if (number < least || number > most) {
-                    throw complaint(column + " is out of range: " + shown(text));
+                    throw complaint(
+                            column + " is out of range: " + shown(text) + "; it must be from " + least + " to " + most);
                 }
                 return number;
             } catch (NumberFormatException e) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import org.crdt4j.examples.console.Cause;
 import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.UsageException;
@@ -157,10 +159,13 @@ public final class NodeOptions {
         }
     }
 
-    private static byte[] secret(Path file) throws UsageException, IOException {
-        if (!Files.isReadable(file)) {
-            throw new UsageException("--secret-file: " + file + " cannot be read");
+    private static byte[] secret(Path file) throws UsageException {
+        try {
+            return Files.readString(file).strip().getBytes(StandardCharsets.UTF_8);
+        } catch (CharacterCodingException e) {
+            throw new UsageException("--secret-file: " + file + " is not text; create one with: openssl rand -hex 32");
+        } catch (IOException e) {
+            throw new UsageException("--secret-file cannot be read: " + Cause.of(e));
         }
-        return Files.readString(file).strip().getBytes(StandardCharsets.UTF_8);
     }
 }

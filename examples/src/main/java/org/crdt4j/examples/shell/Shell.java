@@ -26,7 +26,7 @@ import org.crdt4j.replica.Subscription;
 /** Executes commands on a replica and its node, one per line. Used by one thread; other threads print the watched changes. */
 final class Shell implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String NOTHING = "(nothing)";
     private static final List<String> OTHERS = List.of(
             "get",
@@ -130,7 +130,7 @@ final class Shell implements AutoCloseable {
 
     private Kind kind(String name) throws ShellException {
         if (!replica.names().contains(name)) {
-            throw new ShellException("nothing is known of " + name);
+            throw new ShellException("there is no object " + name);
         }
         return Kind.of(replica, name)
                 .orElseThrow(() -> new ShellException(name + " is of a type that this shell does not show"));
@@ -145,7 +145,7 @@ final class Shell implements AutoCloseable {
     private void watch(String name) {
         Subscription subscription = replica.onChange(name, event -> {
             if (event.name().equals(name)) { // the subscription also covers names with this prefix
-                out.accept(name + ": " + event.change() + (event.local() ? "" : " (from a peer)"));
+                out.accept(name + ": " + PrintableText.of(event.change()) + (event.local() ? "" : " (from a peer)"));
             }
         });
         Subscription before = watched.put(name, subscription);
@@ -195,7 +195,7 @@ final class Shell implements AutoCloseable {
 
     private void explain(String name) throws ShellException {
         Explanation explanation =
-                replica.explain(name).orElseThrow(() -> new ShellException("nothing is known of " + name));
+                replica.explain(name).orElseThrow(() -> new ShellException("there is no object " + name));
         explanation.toString().lines().forEach(out);
     }
 
@@ -214,8 +214,8 @@ final class Shell implements AutoCloseable {
         };
         Subscription looking = replica.onChange(name, first -> look.run(), change -> look.run());
         try {
-            if (!holds.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new ShellException(name + " did not become " + value + " within " + PATIENCE.toSeconds()
+            if (!holds.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new ShellException(name + " did not become " + value + " within " + TIMEOUT.toSeconds()
                         + " s; it is " + valueOf(name));
             }
         } catch (InterruptedException e) {
@@ -239,9 +239,9 @@ final class Shell implements AutoCloseable {
         } catch (NumberFormatException e) {
             throw new ShellException("not a number: " + count);
         }
-        if (!node.awaitPeers(peers, PATIENCE)) {
+        if (!node.awaitPeers(peers, TIMEOUT)) {
             throw new ShellException("there are " + node.peers().size() + " peers and not " + peers + " after "
-                    + PATIENCE.toSeconds() + " s");
+                    + TIMEOUT.toSeconds() + " s");
         }
     }
 

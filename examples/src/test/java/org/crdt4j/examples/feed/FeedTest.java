@@ -107,6 +107,8 @@ class FeedTest {
                 "in, line 2: group is not a name of letters, digits, spaces, dots and dashes: \"../etc\"",
                 complaint("../etc,p1,ann,1,\n"));
         assertEquals("in, line 2: post contains a bar: \"p|1\"", complaint("news,p|1,ann,1,\n"));
-        assertEquals("in, line 2: epoch_s is out of range: \"-1\"", complaint("news,p1,ann,-1,\n"));
+        assertEquals(
+                "in, line 2: epoch_s is out of range: \"-1\"; it must be from 0 to 253402300799",
+                complaint("news,p1,ann,-1,\n"));
     }
 }

@@ -103,7 +103,7 @@ class ShellTest {
         assertEquals("the number must be at least 1: -3", complaint("counter stock inc -3"));
         assertEquals("a text is missing", complaint("set tags add"));
         assertEquals("put needs a key and a value", complaint("map ages put ann"));
-        assertEquals("nothing is known of nowhere", complaint("explain nowhere"));
+        assertEquals("there is no object nowhere", complaint("explain nowhere"));
         assertEquals("get needs one word", complaint("get"));
         assertEquals("stock is not watched", complaint("unwatch stock"));
         assertTrue(complaint("set stock add x").contains("stock"), "another type");
@@ -120,7 +120,22 @@ class ShellTest {
         shell.execute("set tags add b");
         shell.execute("unwatch tags");
         shell.execute("set tags add c");
-        assertEquals(List.of("tags: SetChange[added=[b], removed=[]]"), said);
+        assertEquals(List.of("tags: added b"), said);
+    }
+
+    @Test
+    void watchedMapsAndRegisters_areShownAsPeopleReadThem() throws Exception {
+        shell.execute("watch places");
+        shell.execute("watch title");
+        shell.execute("map places put driver-1 depot");
+        shell.execute("register title set hello");
+        assertEquals(List.of("places: driver-1: depot", "title: hello"), said);
+    }
+
+    @Test
+    void missingSecretFile_isNamedWithTheCause() {
+        assertEquals(2, run("", "--name", "us", "--secret-file", "no-such-secret"));
+        assertTrue(err.toString().contains("no-such-secret: no such file or directory"), err.toString());
     }
 
     @Test
@@ -128,7 +143,7 @@ class ShellTest {
         shell.execute("watch later");
         shell.execute("set later-than-that add y");
         shell.execute("set later add x");
-        assertEquals(List.of("later: SetChange[added=[x], removed=[]]"), said);
+        assertEquals(List.of("later: added x"), said);
     }
 
     @Test

@@ -164,8 +164,8 @@ class MovementFileTest {
                 "S,EIRE,1.000,2011-01-10T10:36:00         | , line 3: stock_delta is ambiguous; it may have a"
                         + " thousands separator: \"1.000\"; write it without a separator",
                 "S,EIRE,,2011-01-10T10:36:00              | , line 3: stock_delta is not a whole number: \"\"",
-                "S,EIRE,1000000000001,2011-01-10T10:36:00 | , line 3: stock_delta is out of range: \"1000000000001\"",
-                "S,EIRE,-1000000000001,2011-01-10T10:36:00| , line 3: stock_delta is out of range: \"-1000000000001\"",
+                "S,EIRE,1000000000001,2011-01-10T10:36:00 | , line 3: stock_delta is out of range: \"1000000000001\"; it must be from -1000000000000 to 1000000000000",
+                "S,EIRE,-1000000000001,2011-01-10T10:36:00| , line 3: stock_delta is out of range: \"-1000000000001\"; it must be from -1000000000000 to 1000000000000",
                 "S,EIRE,1,yesterday                       | , line 3: ts is not a time like 2010-12-01T08:26:00:"
                         + " \"yesterday\"",
                 ",EIRE,1,2011-01-10T10:36:00              | , line 3: sku is missing",
@@ -187,7 +187,9 @@ class MovementFileTest {
 
     @Test
     void missingColumn_isNamed() throws Exception {
-        assertEquals(": has no column stock_delta in its first line", complaint("sku,region,ts\n"));
+        assertEquals(
+                ": has no column stock_delta in its first line, which must be the header; it begins with \"sku, region, ts\"",
+                complaint("sku,region,ts\n"));
         assertEquals(": has two columns ts", complaint("sku,region,ts,stock_delta,TS\n"));
     }
 
