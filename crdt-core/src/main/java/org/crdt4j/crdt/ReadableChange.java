@@ -22,7 +22,8 @@ final class ReadableChange {
         } else if (value instanceof RegisterChange<?> change) {
             return joined(", ", of(change.after()), all("overruled", change.overruled()));
         } else if (value instanceof ValueChange<?> change) {
-            return of(change.after()) + " (was " + of(change.before()) + ")";
+            String before = of(change.before());
+            return of(change.after()) + (before.equals(NOTHING) ? "" : " (was " + before + ")");
         } else if (value instanceof TextChange change) {
             return joined(
                     "; ", change.splices().stream().map(ReadableChange::splice).toList());
@@ -48,6 +49,12 @@ final class ReadableChange {
             return "{" + String.join(", ", entries) + "}";
         } else if (value instanceof Collection<?> collection) {
             return "[" + list(collection) + "]";
+        } else if (value instanceof Confirmation<?> state) {
+            return joined(
+                    "; ",
+                    state.isConfirmed() ? "confirmed" : state.isSealed() ? "pending" : "not sealed",
+                    all("received", state.confirmed()),
+                    all("outstanding", state.outstanding()));
         }
         return String.valueOf(value);
     }

@@ -95,6 +95,11 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
             Objects.requireNonNull(available, "available");
             reservations = List.copyOf(reservations);
         }
+
+        @Override
+        public String toString() {
+            return available + " available" + listed("reservations", reservations);
+        }
     }
 
     /**
@@ -128,6 +133,12 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
             made = List.copyOf(made);
             changed = List.copyOf(changed);
             removed = List.copyOf(removed);
+        }
+
+        @Override
+        public String toString() {
+            return after + " available (was " + before + ")" + listed("new", made) + listed("changed", changed)
+                    + listed("removed", removed);
         }
 
         private boolean isEmpty() {
@@ -441,5 +452,12 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
             }
             return units;
         }
+    }
+
+    private static String listed(String label, List<Reservation> reservations) {
+        List<String> texts = reservations.stream()
+                .map(each -> each.units() + (each.isAccepted() ? " accepted" : " rejected") + " (" + each.id() + ")")
+                .toList();
+        return texts.isEmpty() ? "" : "; " + label + ": " + String.join(", ", texts);
     }
 }

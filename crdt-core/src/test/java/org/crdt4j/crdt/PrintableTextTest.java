@@ -43,6 +43,10 @@ final class PrintableTextTest {
                 PrintableText.of(new MapChange<>(
                         Map.of("driver-1", depot), Map.of("driver-2", late), Map.of("driver-3", late))));
         assertEquals("5 (was 4)", PrintableText.of(new ValueChange<>(4, 5)));
+        assertEquals("3", PrintableText.of(new ValueChange<>(Optional.empty(), Optional.of(3))));
+        assertEquals(
+                "pending; received risk; outstanding bank",
+                PrintableText.of(new Confirmation<>(false, true, Set.of("risk"), Set.of("bank"))));
         assertEquals(
                 "k: 5", PrintableText.of(new MapChange<>(Map.of("k", new ValueChange<>(0, 5)), Map.of(), Map.of())));
         assertEquals(

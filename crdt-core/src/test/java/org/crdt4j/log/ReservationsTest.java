@@ -39,6 +39,19 @@ class ReservationsTest {
         return HybridTimestamp.of(millis, 0);
     }
 
+    @Test
+    void bookAndChanges_areReadable() {
+        StringBuilder changes = new StringBuilder();
+        dublin.observe(change -> changes.append(change).append('\n'));
+        dublin.restock(3);
+        dublin.reserve(1);
+        Dot id = dublin.value().reservations().get(0).id();
+        assertEquals("3 available (was 0)\n2 available (was 3); new: 1 accepted (" + id + ")\n", changes.toString());
+        assertEquals(
+                "2 available; reservations: 1 accepted (" + id + ")",
+                dublin.value().toString());
+    }
+
     private void exchange() {
         dublin.join(madrid.state());
         madrid.join(dublin.state());

@@ -14,6 +14,9 @@ function element(tag, text, className) {
 
 const LONGEST = 60;
 
+/** The beginning of a long text, without half a surrogate pair. */
+const beginning = (text) => text.slice(0, LONGEST).replace(/[\ud800-\udbff]$/, "") + "\u2026";
+
 /** The long texts that are expanded; they stay expanded when a table is refreshed. */
 const whole = new Set();
 
@@ -24,7 +27,7 @@ function cut(text) {
   const shown = element("span");
   const button = element("button");
   const draw = () => {
-    shown.textContent = whole.has(text) ? text : text.slice(0, LONGEST) + "\u2026";
+    shown.textContent = whole.has(text) ? text : beginning(text);
     button.textContent = whole.has(text) ? "less" : "all";
     button.setAttribute("aria-expanded", whole.has(text));
   };
@@ -145,11 +148,11 @@ function show(status) {
     ["Reconnects", number(network.reconnects)],
   ];
   before = { at: now, network };
-  byId("figures").replaceChildren(...figures.map(([label, value]) => {
-    const card = element("div");
-    card.append(element("dt", label), element("dd", value));
-    return card;
-  }));
+  figures.forEach(([label, value], index) => {
+    const card = byId("figures").children[index] ?? byId("figures").appendChild(element("div"));
+    if (!card.firstChild) card.append(element("dt", label), element("dd"));
+    if (card.lastChild.textContent !== value) card.lastChild.textContent = value; // an unchanged text keeps its selection
+  });
   fill(byId("members"), status.members.map((member) => row([
     member.name + (member.self ? " (this one)" : ""), element("td", member.state, member.state), member.address, member.id])), "none");
   fill(byId("peers"), status.peers.map((peer) => row([
@@ -174,20 +177,23 @@ let last = "";
 async function look(more) {
   if (!more) last = "";
   const prefix = byId("prefix").value;
-  const page = await ask("api/objects?prefix=" + encodeURIComponent(prefix) + "&after=" + encodeURIComponent(last));
+  const page = await ask("api/objects?prefix=" + encodeURIComponent(prefix) + "&after=" + encodeURIComponent(last))
+    .catch((error) => fill(byId("list"), [], "The objects cannot be loaded: " + error.message));
+  byId("more").hidden = !page?.more;
+  if (!page) return;
   const rows = page.objects.map((object) => {
-    const open = element("button", object.name.length > LONGEST ? object.name.slice(0, LONGEST) + "\u2026" : object.name);
+    const open = element("button", object.name.length > LONGEST ? beginning(object.name) : object.name);
     open.title = object.name;
     open.addEventListener("click", () => explain(object.name));
     last = object.name;
     return row([holding(open), object.type, object.value, figure(number(object.bytes)), figure(number(object.dots))]);
   });
   if (more) byId("list").append(...label(byId("list"), rows)); else fill(byId("list"), rows, "no object with this prefix");
-  byId("more").hidden = !page.more;
 }
 
 async function explain(name) {
-  const object = await ask("api/object?name=" + encodeURIComponent(name));
+  const object = await ask("api/object?name=" + encodeURIComponent(name))
+    .catch((error) => ({ explanation: "The object cannot be loaded: " + error.message }));
   byId("object-name").textContent = name;
   byId("explanation").textContent = object.explanation;
   byId("object").hidden = false;

@@ -2,6 +2,7 @@
 package org.crdt4j.inspector;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.InputStream;
@@ -271,6 +272,23 @@ class PageInBrowserTest {
         inspector.close();
         page.await("document.getElementById('state').innerText.startsWith('The node has stopped')");
         assertEquals("true", page.evaluate("String(document.body.classList.contains('old'))"));
+        page.evaluate("document.getElementById('tab-objects').click()");
+        page.await("document.getElementById('list').innerText.includes('cannot be loaded')");
+    }
+
+    @Test
+    void selectedText_survivesARefresh() throws Exception {
+        page.open(inspector.url());
+        page.await("document.getElementById('state').innerText === 'live'");
+        for (String part : List.of("#figures div:last-child dd", "#members td:last-child")) {
+            page.evaluate("getSelection().selectAllChildren(document.querySelector('" + part + "'))");
+            String selected = page.evaluate("getSelection().toString()");
+            assertFalse(selected.isEmpty());
+            eu.counter(part).increment();
+            page.await("document.querySelector('#figures dd').innerText === '"
+                    + eu.names().size() + "'");
+            assertEquals(selected, page.evaluate("getSelection().toString()"));
+        }
     }
 
     @Test
