@@ -162,6 +162,20 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
         kernel.observe(observer);
     }
 
+    /** Returns true if the kernel is causal. */
+    @Override
+    public boolean isDeletable() {
+        return kernel instanceof CausalCrdt<?, ?>;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super C> receiver) {
+        if (kernel instanceof CausalCrdt<?, ?> causal) {
+            kernel.observe(receiver);
+            causal.removeAll();
+        }
+    }
+
     @Override
     public void checkInvariants() {
         kernel.checkInvariants();

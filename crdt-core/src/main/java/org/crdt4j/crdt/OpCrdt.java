@@ -73,6 +73,34 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
     void observe(@Nullable Consumer<? super C> observer);
 
     /**
+     * Returns the approximate size of an operation. A replica keeps the latest operations for its peers, and uses this to limit their
+     * memory. Override it if operations can be large.
+     *
+     * @param operation an operation
+     * @return its size in bytes, the same at each call; 0 unless this method is overridden
+     */
+    default int sizeOf(O operation) {
+        return 0;
+    }
+
+    /**
+     * Returns whether a replica can delete objects of this type, which requires {@link #reportDeletion}.
+     *
+     * @return false, unless this method is overridden
+     */
+    default boolean isDeletable() {
+        return false;
+    }
+
+    /**
+     * Reports the change from the present value to that of a new object, if they differ. This object is discarded afterwards, so the method
+     * may change it.
+     *
+     * @param observer receives the change
+     */
+    default void reportDeletion(Consumer<? super C> observer) {}
+
+    /**
      * Checks the invariants of the representation.
      *
      * @throws IllegalStateException if one is violated, which is a bug in this library

@@ -265,6 +265,20 @@ public final class OpCounterMap<K>
     }
 
     @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super MapChange<K, ValueChange<BigInteger>>> receiver) {
+        Map<K, ValueChange<BigInteger>> removed = new HashMap<>();
+        value().forEach((key, count) -> removed.put(key, new ValueChange<>(count, BigInteger.ZERO)));
+        if (!removed.isEmpty()) {
+            receiver.accept(new MapChange<>(Map.of(), Map.of(), removed));
+        }
+    }
+
+    @Override
     public void checkInvariants() {
         if (!state().totals().equals(counts)) {
             throw new IllegalStateException("the counts are " + counts + ", but the replicas counted " + state());

@@ -3,6 +3,7 @@ package org.crdt4j.op;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.Lattice;
@@ -39,6 +40,18 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
     @Override
     public Optional<V> value() {
         return kernel().value();
+    }
+
+    @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super ValueChange<Optional<V>>> receiver) {
+        if (value().isPresent()) {
+            receiver.accept(new ValueChange<>(value(), Optional.empty()));
+        }
     }
 
     /**

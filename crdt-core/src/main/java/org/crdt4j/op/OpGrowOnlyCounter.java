@@ -126,6 +126,16 @@ public final class OpGrowOnlyCounter implements OpCrdt<OpPnCounter.Add, Sums, Va
     }
 
     @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super ValueChange<BigInteger>> receiver) {
+        counter.reportDeletion(receiver);
+    }
+
+    @Override
     public void checkInvariants() {
         counter.checkInvariants();
     }

@@ -177,6 +177,18 @@ public final class OpPnCounter implements OpCrdt<OpPnCounter.Add, Sums, ValueCha
     }
 
     @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super ValueChange<BigInteger>> receiver) {
+        if (bigValue().signum() != 0) {
+            receiver.accept(new ValueChange<>(bigValue(), BigInteger.ZERO));
+        }
+    }
+
+    @Override
     public void checkInvariants() {
         if (!state().total().equals(bigValue())) {
             throw new IllegalStateException("the value is " + bigValue() + ", but the replicas counted " + state());

@@ -4,6 +4,7 @@ package org.crdt4j.op;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SetChange;
@@ -98,6 +99,19 @@ public final class OpTwoPhaseSet<E>
     @Override
     public Set<E> value() {
         return kernel().value();
+    }
+
+    @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super SetChange<E>> receiver) {
+        Set<E> elements = value();
+        if (!elements.isEmpty()) {
+            receiver.accept(new SetChange<>(Set.of(), elements));
+        }
     }
 
     /**

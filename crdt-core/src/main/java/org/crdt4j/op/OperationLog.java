@@ -12,6 +12,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
@@ -27,6 +28,8 @@ import org.crdt4j.crdt.WireOutput;
  * <p>The join of two logs is the union of their operations. Earlier operations may be represented by a base, which holds their effect;
  * operations contained in the base are not listed as well. Two logs are equal if they contain the same operations, listed or in the base.
  *
+ * <p>A log belongs to a {@linkplain #generation generation} of its object. The join of logs of different generations is the later one.
+ *
  * @param <O> the operations
  * @param <S> the states of the type
  */
@@ -39,10 +42,12 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
                     logged -> logged.operation().time())
             .thenComparing(logged -> logged.operation().dot());
 
+    private final long generation;
     private final Base<S> base;
     private final List<Logged<O>> operations;
 
-    private OperationLog(Base<S> base, List<Logged<O>> operations) {
+    private OperationLog(long generation, Base<S> base, List<Logged<O>> operations) {
+        this.generation = generation;
         this.base = base;
         this.operations = operations;
     }
@@ -98,7 +103,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     }
 
     /**
-     * Returns a log in its canonical form.
+     * Returns a log in its canonical form, of an object that was never deleted.
      *
      * @param <O> the operations
      * @param <S> the states of the type
@@ -121,11 +126,25 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         }
         List<Logged<O>> inTime = new ArrayList<>(listed.values());
         inTime.sort(IN_TIME);
-        return new OperationLog<>(grown, List.copyOf(inTime));
+        return new OperationLog<>(0, grown, List.copyOf(inTime));
     }
 
     static <O, S extends Delta<S>> OperationLog<O, S> none(S bottom) {
-        return new OperationLog<>(Base.none(bottom), List.of());
+        return new OperationLog<>(0, Base.none(bottom), List.of());
+    }
+
+    /** Returns the same operations in another generation. */
+    OperationLog<O, S> in(long other) {
+        return other == generation ? this : new OperationLog<>(other, base, operations);
+    }
+
+    /**
+     * Returns the generation of the operations.
+     *
+     * @return how many times in succession the object was {@linkplain OperationObject#delete deleted} before them
+     */
+    public long generation() {
+        return generation;
     }
 
     /**
@@ -148,17 +167,24 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
 
     @Override
     public OperationLog<O, S> join(OperationLog<O, S> other) {
-        if (isBottom() || other.isBottom()) {
-            return isBottom() ? other : this;
+        if (generation != other.generation) {
+            return generation > other.generation ? this : other;
+        }
+        if (!hasOperations() || !other.hasOperations()) {
+            return hasOperations() ? this : other;
         }
         List<Logged<O>> both = new ArrayList<>(operations);
         both.addAll(other.operations);
-        return of(base.join(other.base), both);
+        return of(base.join(other.base), both).in(generation);
     }
 
     @Override
     public boolean isBottom() {
-        return base.delivered.isEmpty() && operations.isEmpty();
+        return generation == 0 && !hasOperations();
+    }
+
+    boolean hasOperations() {
+        return !base.delivered.isEmpty() || !operations.isEmpty();
     }
 
     @Override
@@ -169,13 +195,13 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
             int first = hasBase ? 0 : size / 2;
             Base<S> none = new Base<>(VersionVector.empty(), VersionVector.empty(), HybridTimestamp.ZERO, base.state);
             return List.of(
-                    new OperationLog<>(base, operations.subList(0, first)),
-                    new OperationLog<>(none, operations.subList(first, size)));
+                    new OperationLog<>(generation, base, operations.subList(0, first)),
+                    new OperationLog<>(generation, none, operations.subList(first, size)));
         }
         return (hasBase ? base.state.halves() : List.<S>of())
                 .stream()
                         .map(half -> new OperationLog<O, S>(
-                                new Base<>(base.events, base.delivered, base.latest, half), operations))
+                                generation, new Base<>(base.events, base.delivered, base.latest, half), operations))
                         .toList();
     }
 
@@ -193,10 +219,12 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         return contents.snapshot();
     }
 
-    /** Equal if the same operations are contained, listed or in the base. */
+    /** Equal if the same operations of the same generation are contained, listed or in the base. */
     @Override
     public boolean equals(Object object) {
-        return object instanceof OperationLog<?, ?> other && contents().equals(other.contents());
+        return object instanceof OperationLog<?, ?> other
+                && generation == other.generation
+                && contents().equals(other.contents());
     }
 
     @Override
@@ -206,7 +234,8 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
 
     @Override
     public String toString() {
-        return "OperationLog[" + base + ", " + operations + "]";
+        return "OperationLog[" + (generation == 0 ? "" : "generation " + generation + ", ") + base + ", " + operations
+                + "]";
     }
 
     static <O, S extends Delta<S>> WireFormat<OperationLog<O, S>> format(OpType<?, O, S> type) {
@@ -214,6 +243,12 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     }
 
     private static final class Format<O, S extends Delta<S>> implements WireFormat<OperationLog<O, S>> {
+
+        /* A generation other than 0 precedes the log, in the form of a base that no log has: no events, operations of a replica that does
+         * not exist, and the last possible time. The first release refuses that time as too far ahead and keeps the connection. It would
+         * close the connection at unknown bytes, and it must not accept the log, since it would mix generations. */
+        private static final ReplicaId GENERATION = new ReplicaId(0x6372_6474_346A_0001L, 0);
+        private static final long LAST_TIME = HybridTimestamp.MAX.packed();
 
         private final OpType<?, O, S> type;
         private final OpCrdt<O, S, ?> validator;
@@ -228,6 +263,11 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
 
         @Override
         public void write(OperationLog<O, S> log, WireOutput out) {
+            if (log.generation > 0) {
+                vector.write(VersionVector.empty(), out);
+                vector.write(VersionVector.empty().with(GENERATION, log.generation), out);
+                out.writeSigned(LAST_TIME);
+            }
             vector.write(log.base.events, out);
             vector.write(log.base.delivered, out);
             if (!log.base.delivered.isEmpty()) {
@@ -245,6 +285,17 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         public OperationLog<O, S> read(WireInput in) {
             VersionVector events = vector.read(in);
             VersionVector delivered = vector.read(in);
+            long generation = events.isEmpty() ? delivered.get(GENERATION) : 0;
+            if (generation == 0) {
+                return read(events, delivered, in);
+            }
+            if (delivered.size() > 1 || in.readSigned() != LAST_TIME) {
+                throw WireInput.corrupt("a generation in a form that was never written");
+            }
+            return read(vector.read(in), vector.read(in), in).in(generation);
+        }
+
+        private OperationLog<O, S> read(VersionVector events, VersionVector delivered, WireInput in) {
             Base<S> base = delivered.isEmpty()
                     ? new Base<>(events, delivered, HybridTimestamp.ZERO, type.bottom())
                     : new Base<>(

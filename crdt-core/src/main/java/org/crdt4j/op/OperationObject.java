@@ -2,19 +2,12 @@
 package org.crdt4j.op;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.HybridClock;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -35,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An operation takes effect when everything that its author had seen has taken effect. Until then it waits ({@link #pending}, {@link
  * #missing}), but is already passed on to peers. A peer that lacks only the latest operations gets these; a peer that lacks more gets the
  * effect of the earlier operations, and the operations after it. Operations are kept for peers until they are {@linkplain #compact stable},
- * at most the latest {@value #KEPT}.
+ * at most the latest {@value #KEPT}, of {@linkplain OpCrdt#sizeOf at most} 4 MiB.
+ *
+ * <p>A {@linkplain #delete deletion} ends a generation of the object. Operations of earlier generations have no effect any more.
  *
  * <p>An update costs what the type costs; joining one operation takes an additional O(its dependencies). Not thread-safe.
  *
@@ -47,37 +42,34 @@ import org.jspecify.annotations.Nullable;
 public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C>
         implements Crdt<OperationLog<O, S>, C> {
 
-    /* Operations have two numbers. The event is a number of the replica; these numbers are shared with other objects, so they have gaps
-     * here. Peers use it to tell what they have. The dot numbers the operations of this object without gaps. CausalDelivery uses it to
-     * detect missing ones.
-     *
-     * The state consists of the effect of the delivered operations and of the waiting operations. It does not depend on kept, which only
-     * avoids sending the whole state. The event of every operation that took effect here and is not in kept is covered by forgotten, so a
-     * peer that has seen forgotten lacks at most what is in kept. forgotten may cover too much; the only consequence is that the whole
-     * state is sent unnecessarily. */
-
     static final int KEPT = 4_096;
 
     private final OpType<T, O, S> type;
     private final ReplicaContext replicaContext;
-    private final T object;
-    private final T unseeing;
-    private final Deque<Logged<O>> kept = new ArrayDeque<>();
-    private final Map<Dot, Logged<O>> waiting = new HashMap<>();
-    private final Map<ReplicaId, Long> events = new HashMap<>();
-    private VersionVector forgotten = VersionVector.empty();
-    private VersionVector stableOperations = VersionVector.empty();
-    private boolean isCompacted;
-    private final CausalDelivery<O> delivery;
+    private long generation;
+    private boolean isDeleted;
+
+    /* created when it is used, so that a deleted object takes little memory */
+    private @Nullable Generation<T, O, S, C> present;
+
+    /* an object without operations, on which the events of a log are prepared */
+    private @Nullable T blank;
+    private @Nullable Consumer<? super C> observer;
     private @Nullable List<Logged<O>> collected;
 
     private OperationObject(OpType<T, O, S> type, ReplicaContext replicaContext) {
         this.type = type;
         this.replicaContext = replicaContext;
-        this.object = type.create();
-        this.unseeing = type.create();
-        /* the replica provides the times, and has already refused those too far in the future */
-        this.delivery = new CausalDelivery<>(replicaContext.replica(), new HybridClock(() -> Instant.EPOCH));
+    }
+
+    private Generation<T, O, S, C> present() {
+        Generation<T, O, S, C> existing = present;
+        if (existing == null) {
+            existing = new Generation<>(type.create(), replicaContext.replica());
+            existing.object.observe(observer);
+            present = existing;
+        }
+        return existing;
     }
 
     /**
@@ -115,12 +107,12 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return the live object, which must not be changed
      */
     public T object() {
-        return object;
+        return present().object;
     }
 
     @Override
     public Object value() {
-        return object.value();
+        return object().value();
     }
 
     /**
@@ -129,7 +121,8 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return the number of pending operations
      */
     public int pending() {
-        return delivery.pending();
+        Generation<T, O, S, C> existing = present;
+        return existing == null ? 0 : existing.delivery.pending();
     }
 
     /**
@@ -138,7 +131,8 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return their dots, as numbered among the operations of this object
      */
     public CausalContext missing() {
-        return delivery.missing();
+        Generation<T, O, S, C> existing = present;
+        return existing == null ? CausalContext.empty() : existing.delivery.missing();
     }
 
     /**
@@ -147,7 +141,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return the last operation of each origin
      */
     public VersionVector delivered() {
-        return delivery.delivered();
+        return present == null ? VersionVector.empty() : present.delivery.delivered();
     }
 
     /**
@@ -157,11 +151,69 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return the delta
      */
     public OperationLog<O, S> update(Function<? super T, ? extends O> prepare) {
-        O operation = prepare.apply(object);
-        object.validate(operation);
+        Generation<T, O, S, C> now = present();
+        O operation = prepare.apply(now.object);
+        now.object.validate(operation);
         Dot event = replicaContext.nextDot();
-        Logged<O> logged = new Logged<>(event, delivery.tag(operation, replicaContext::nextTimestamp));
-        return commit(logged, () -> tookEffect(logged));
+        Logged<O> logged = new Logged<>(event, now.delivery.tag(operation, replicaContext::nextTimestamp));
+        return commit(logged, () -> now.tookEffect(logged));
+    }
+
+    /**
+     * Deletes the object: it is empty again, and its operations are dropped. So are operations that other replicas make before they receive
+     * the deletion. If several replicas delete the same generation, that counts as one deletion.
+     *
+     * @return the delta; empty if there has been no operation since the latest deletion
+     * @throws IllegalStateException if the type is not {@linkplain OpCrdt#isDeletable deletable}, or if the object has received {@linkplain
+     * #accept events of a log}; nothing has changed
+     */
+    public OperationLog<O, S> delete() {
+        if (!(present == null ? type.create() : present.object).isDeletable()) {
+            throw new IllegalStateException("objects of the type " + type.name() + " cannot be deleted, since it cannot"
+                    + " report that to listeners: implement isDeletable and reportDeletion of OpCrdt");
+        }
+        if (present == null || present.isEmpty()) {
+            return OperationLog.none(type.bottom());
+        }
+        if (present.hasEventsOfALog()) {
+            throw new IllegalStateException("an object with events of a log cannot be deleted, since it would lose"
+                    + " its position in the log: remove its content by operations");
+        }
+        begin(Math.addExact(generation, 1));
+        return logOf(List.of());
+    }
+
+    private void begin(long next) {
+        Generation<T, O, S, C> ended = present;
+        generation = next;
+        isDeleted = true;
+        present = null;
+        if (collected != null) {
+            collected.clear();
+        }
+        if (observer != null) {
+            T gone = ended == null ? type.create() : ended.object;
+            gone.observe(null);
+            gone.reportDeletion(observer);
+        }
+    }
+
+    /**
+     * Returns the number of the present generation.
+     *
+     * @return how many times in succession the object was deleted, as far as is known here
+     */
+    public long generation() {
+        return generation;
+    }
+
+    /**
+     * Returns whether the object was deleted, and has had no operation since.
+     *
+     * @return false if it was never deleted
+     */
+    public boolean isDeleted() {
+        return isDeleted;
     }
 
     /**
@@ -182,16 +234,19 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         if (event.offset() < position(event.source())) {
             return OperationLog.none(type.bottom());
         }
-        checkStillWhole(event.source().origin());
-        O operation = prepare.apply(unseeing);
-        object.validate(operation);
+        Generation<T, O, S, C> now = present();
+        now.checkStillWhole(event.source().origin());
+        if (blank == null) {
+            blank = type.create();
+        }
+        O operation = prepare.apply(blank);
+        now.object.validate(operation);
         Tagged<O> tagged = event.tag(operation, eventTime);
-        if (!delivery.replay(tagged)) {
+        if (!now.delivery.replay(tagged)) {
             return OperationLog.none(type.bottom());
         }
         Logged<O> logged = new Logged<>(replicaContext.nextDot(), tagged);
-        waiting.put(tagged.dot(), logged);
-        return commit(logged, this::deliver);
+        return commit(logged, () -> now.deliver(logged));
     }
 
     /**
@@ -201,7 +256,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @return the offset after the last event that took effect
      */
     public long position(SourcePartition source) {
-        return delivery.origins.get(source.origin()).delivered;
+        return present().delivery.origins.get(source.origin()).delivered;
     }
 
     /* an exception of an observer must not prevent the operation from being sent */
@@ -209,41 +264,33 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         if (collected != null) {
             collected.add(logged);
         }
+        isDeleted = false;
         effect.run();
-        return OperationLog.of(Base.none(type.bottom()), List.of(logged));
+        return logOf(List.of(logged));
     }
 
-    private void tookEffect(Logged<O> logged) {
-        note(logged.event());
-        kept.addLast(logged);
-        if (kept.size() > KEPT) {
-            forget(kept.removeFirst().event());
-        }
-        object.effect(logged.operation());
-    }
-
-    private void note(Dot event) {
-        events.merge(event.replica(), event.counter(), Math::max);
-    }
-
-    private void forget(Dot event) {
-        forgotten = forgotten.with(event.replica(), event.counter());
+    private OperationLog<O, S> logOf(List<Logged<O>> operations) {
+        return OperationLog.of(Base.none(type.bottom()), operations).in(generation);
     }
 
     @Override
     public OperationLog<O, S> inOneDelta(Runnable mutators) {
         List<Logged<O>> outer = collected;
         List<Logged<O>> inner = new ArrayList<>();
+        long before = generation;
         collected = inner;
         try {
             mutators.run();
         } finally {
             collected = outer;
             if (outer != null) {
+                if (generation != before) {
+                    outer.clear();
+                }
                 outer.addAll(inner);
             }
         }
-        return OperationLog.of(Base.none(type.bottom()), inner);
+        return inner.isEmpty() && generation == before ? OperationLog.none(type.bottom()) : logOf(inner);
     }
 
     /**
@@ -253,98 +300,35 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      */
     @Override
     public boolean join(OperationLog<O, S> delta) {
-        boolean grew = joinBase(delta.base());
-        for (Logged<O> logged : delta.operations()) {
-            grew |= take(logged);
-        }
-        return grew;
-    }
-
-    /* A log event depends on nothing and may have any time, so it might have needed metadata that a compaction has dropped. */
-    private void checkStillWhole(ReplicaId origin) {
-        if (isCompacted && SourcePartition.isOriginOf(origin)) {
-            throw new StaleReplicaException(
-                    "an event of a log for an object that was compacted before it took any; keep what takes events in"
-                            + " objects of its own, and let it take the first before anybody compacts");
-        }
-    }
-
-    private boolean take(Logged<O> logged) {
-        checkStillWhole(logged.operation().dot().replica());
-        if (!delivery.replay(logged.operation())) {
+        if (delta.generation() < generation) {
             return false;
         }
-        waiting.put(logged.operation().dot(), logged);
-        deliver();
-        return true;
-    }
-
-    private void deliver() {
-        for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
-            tookEffect(Objects.requireNonNull(waiting.remove(next.dot())));
+        boolean deletes = delta.generation() > generation;
+        if (deletes) {
+            begin(delta.generation());
         }
-    }
-
-    private boolean joinBase(Base<S> base) {
-        base.events().forEach((origin, event) -> note(new Dot(origin, event)));
-        VersionVector before = delivery.delivered();
-        if (!delivery.replay(base.delivered(), base.latest())) {
-            return false;
+        if (!delta.hasOperations()) {
+            return deletes;
         }
-        forgotten = forgotten.join(base.events());
-        VersionVector contained = delivery.delivered();
-        kept.removeIf(logged -> dropIfFollowed(before, contained, logged));
-        waiting.values().removeIf(logged -> dropIfIn(contained, logged));
-        object.join(base.state());
-        deliver();
-        return true;
-    }
-
-    /* if the base contains later operations of an origin, its earlier ones are of no use to peers */
-    private boolean dropIfFollowed(VersionVector before, VersionVector contained, Logged<O> logged) {
-        ReplicaId origin = logged.operation().dot().replica();
-        if (contained.get(origin) == before.get(origin)) {
-            return false;
+        Generation<T, O, S, C> now = present();
+        try {
+            return now.join(delta) || deletes;
+        } finally {
+            isDeleted = isDeleted && now.isEmpty();
         }
-        forget(logged.event());
-        return true;
-    }
-
-    private boolean dropIfIn(VersionVector contained, Logged<O> logged) {
-        if (!contained.covers(logged.operation().dot())) {
-            return false;
-        }
-        note(logged.event());
-        forget(logged.event());
-        return true;
     }
 
     @Override
     public OperationLog<O, S> state() {
-        Base<S> base = new Base<>(
-                VersionVector.copyOf(events),
-                delivery.delivered(),
-                delivery.save().time(),
-                object.state());
-        return OperationLog.of(base, waiting.values());
+        return present == null ? logOf(List.of()) : present.state().in(generation);
     }
 
     /** Returns the operations that the peer lacks, together with the effect of the earlier ones if some are no longer kept. */
     @Override
     public OperationLog<O, S> deltaSince(VersionVector seen) {
-        if (seen.isEmpty() || !seen.covers(forgotten)) {
-            return state();
-        }
-        List<Logged<O>> unseen = new ArrayList<>();
-        kept.forEach(logged -> addUnseen(logged, seen, unseen));
-        waiting.values().forEach(logged -> addUnseen(logged, seen, unseen));
-        return OperationLog.of(Base.none(type.bottom()), unseen);
-    }
-
-    private static <O> void addUnseen(Logged<O> logged, VersionVector seen, List<Logged<O>> unseen) {
-        if (!seen.covers(logged.event())) {
-            unseen.add(logged);
-        }
+        return present == null
+                ? logOf(List.of())
+                : present.deltaSince(seen, type.bottom()).in(generation);
     }
 
     /**
@@ -353,64 +337,27 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      */
     @Override
     public void compact(VersionVector stable) {
-        if (stable.covers(forgotten)) {
-            stableOperations = stableOperations.join(notKept());
+        if (present != null) {
+            present.compact(stable);
         }
-        Deque<Logged<O>> left = new ArrayDeque<>();
-        for (Logged<O> logged : kept) {
-            Tagged<O> operation = logged.operation();
-            if (stable.covers(logged.event()) && isStableAfter(operation)) {
-                stableOperations = stableOperations.with(
-                        operation.dot().replica(), operation.dot().counter());
-                forget(logged.event());
-            } else {
-                left.add(logged);
-            }
-        }
-        kept.clear();
-        kept.addAll(left);
-        if (!stableOperations.isEmpty()
-                && delivery.delivered().origins().stream().noneMatch(SourcePartition::isOriginOf)) {
-            isCompacted = true;
-            object.compact(stableOperations);
-        }
-    }
-
-    /* returns the operations that took effect and are not kept; for each origin, the kept ones are its latest */
-    private VersionVector notKept() {
-        Map<ReplicaId, Long> last = new HashMap<>();
-        kept.forEach(logged -> last.putIfAbsent(
-                logged.operation().dot().replica(), logged.operation().dot().counter() - 1));
-        delivery.delivered().forEach(last::putIfAbsent);
-        last.values().removeIf(counter -> counter == 0);
-        return VersionVector.copyOf(last);
-    }
-
-    /* A replica that has received an event may still hold its operation back because it lacks another one; the operation is then not
-     * stable. */
-    private boolean isStableAfter(Tagged<O> operation) {
-        return stableOperations.get(operation.dot().replica())
-                        == operation.dot().counter() - 1
-                && stableOperations.covers(operation.dependencies());
     }
 
     @Override
-    public void observe(@Nullable Consumer<? super C> observer) {
-        object.observe(observer);
+    public void observe(@Nullable Consumer<? super C> newObserver) {
+        observer = newObserver;
+        Generation<T, O, S, C> existing = present;
+        if (existing != null) {
+            existing.object.observe(newObserver);
+        }
     }
 
     @Override
     public void checkInvariants() {
-        object.checkInvariants();
-        delivery.checkInvariants();
-        if (waiting.size() != delivery.pending()) {
-            throw new IllegalStateException(
-                    waiting.size() + " operations wait, but " + delivery.pending() + " are pending");
+        if (present != null) {
+            present.checkInvariants();
         }
-        for (Logged<O> logged : kept) {
-            if (!delivery.delivered().covers(logged.operation().dot())) {
-                throw new IllegalStateException(logged + " is kept as if it had taken effect");
-            }
+        if (isDeleted != (generation > 0 && (present == null || present.isEmpty()))) {
+            throw new IllegalStateException("deleted is " + isDeleted + " in generation " + generation);
         }
     }
 
@@ -422,11 +369,11 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
 
     @Override
     public int hashCode() {
-        return delivery.delivered().hashCode();
+        return delivered().hashCode();
     }
 
     @Override
     public String toString() {
-        return "OperationObject[" + object + "]";
+        return "OperationObject[" + object() + "]";
     }
 }

@@ -152,6 +152,17 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
     }
 
     @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super ValueChange<V>> receiver) {
+        observer = receiver;
+        become(PureLog.none());
+    }
+
+    @Override
     public void checkInvariants() {
         String flaw = state.flaw();
         if (flaw != null) {

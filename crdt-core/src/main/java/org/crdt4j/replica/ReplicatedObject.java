@@ -130,7 +130,8 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /**
-     * Removes everything that this replica has seen in the object; a concurrent change survives.
+     * Removes everything that this replica has seen in the object; a concurrent change survives, except in an {@linkplain
+     * ReplicatedOperations#delete operation-based object}.
      *
      * @throws IllegalStateException if the object's type has no dots, as plain counters
      */

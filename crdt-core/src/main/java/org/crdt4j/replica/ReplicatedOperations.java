@@ -81,6 +81,26 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     }
 
     /**
+     * Deletes the object and frees its memory. Unlike with other types, <b>the deletion wins</b>: operations that other replicas make before
+     * they receive it are dropped too. Later operations start from an empty object. Does nothing if the object has no operations here.
+     *
+     * <p>The name keeps a small entry permanently. Nodes of the first release refuse the deletion, so upgrade all nodes first.
+     *
+     * @throws IllegalStateException if the type is not {@linkplain OpCrdt#isDeletable deletable}, or if the object has {@linkplain #accept
+     *     events of a log}; nothing has changed
+     */
+    public final void delete() {
+        deleteObject();
+    }
+
+    /**
+     * Returns how many times in succession the object was deleted, as far as is known here.
+     *
+     * @return the number of its present generation, from 0
+     */
+    public abstract long generation();
+
+    /**
      * How many operations are here and cannot take effect yet.
      *
      * @return their number
@@ -136,6 +156,11 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
         public <R> R read(Function<? super T, ? extends R> query) {
             Objects.requireNonNull(query, "query");
             return object.read(live -> query.apply(live.object()));
+        }
+
+        @Override
+        public long generation() {
+            return object.ask(OperationObject::generation);
         }
 
         @Override

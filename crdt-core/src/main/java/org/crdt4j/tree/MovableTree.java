@@ -348,6 +348,17 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     }
 
     @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super TreeChange<N, V>> receiver) {
+        observer = receiver;
+        report(TreeChange.between(value(), List.of()));
+    }
+
+    @Override
     public void checkInvariants() {
         log.checkInvariants();
     }

@@ -38,6 +38,11 @@ abstract class SimulatedKind<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return true;
     }
 
+    /** Notes in the draft what a deletion means. */
+    void noteDeletion(Draft draft) {
+        draft.kill(effect -> true);
+    }
+
     /** Whether all that is reflected has taken effect too. */
     boolean isSettled(Replica replica, String name) {
         return true;
@@ -68,7 +73,7 @@ abstract class SimulatedKind<T extends Crdt<D, C>, D extends Delta<D>, C> {
     /** Makes one event of some random mutators, or of a deletion. */
     final void act(Replica replica, String name, Draft draft, RandomGenerator random, HybridTimestamp now) {
         if (isDeletable() && random.nextInt(8) == 0) {
-            draft.kill(effect -> true);
+            noteDeletion(draft);
             in(replica, name).delete();
             return;
         }

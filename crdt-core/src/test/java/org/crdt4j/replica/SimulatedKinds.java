@@ -34,8 +34,6 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpAddWinsSet.Operation;
 import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.op.OperationLog;
-import org.crdt4j.op.OperationObject;
 import org.crdt4j.op.Sums;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -400,92 +398,53 @@ final class SimulatedKinds {
     }
 
     private static final class SetsByOperations
-            extends SimulatedKind<
-                    OperationObject<
-                            OpAddWinsSet<String>, Operation<String>, Causal<DotMap<String, DotSet>>, SetChange<String>>,
-                    OperationLog<Operation<String>, Causal<DotMap<String, DotSet>>>,
-                    SetChange<String>> {
+            extends SimulatedOperations<
+                    OpAddWinsSet<String>, Operation<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> {
 
         SetsByOperations() {
-            super(OperationObject.of(OpAddWinsSet.type()));
+            super(OpAddWinsSet.type());
         }
 
         @Override
-        void mutate(
-                OperationObject<
-                                OpAddWinsSet<String>,
-                                Operation<String>,
-                                Causal<DotMap<String, DotSet>>,
-                                SetChange<String>>
-                        live,
-                Draft draft,
-                RandomGenerator random,
-                HybridTimestamp now) {
+        Operation<String> prepare(
+                OpAddWinsSet<String> set, Draft draft, RandomGenerator random, HybridTimestamp generation) {
             String element = anyKey(random);
             int choice = random.nextInt(8);
             if (choice == 0) {
-                live.update(OpAddWinsSet::clear);
-                draft.kill(effect -> true);
-            } else if (choice < 4) {
-                live.update(set -> set.remove(element));
-                draft.kill(effect -> effect.key.equals(element));
-            } else {
-                live.update(set -> set.add(element));
-                draft.kill(effect -> effect.key.equals(element));
-                draft.bear(element, element, HybridTimestamp.ZERO);
+                draft.kill(SimulatedOperations::isContent);
+                return set.clear();
             }
+            draft.kill(effect -> effect.key.equals(element));
+            if (choice < 4) {
+                return set.remove(element);
+            }
+            draft.bear(element, element, generation);
+            return set.add(element);
         }
 
         @Override
-        Object expected(List<Effect> effects) {
+        Object valueOf(List<Effect> effects) {
             return effects.stream().map(effect -> effect.key).collect(toSet());
-        }
-
-        @Override
-        boolean isDeletable() {
-            return false;
-        }
-
-        @Override
-        boolean isSettled(Replica replica, String name) {
-            return in(replica, name).read(live -> live.pending() == 0);
         }
     }
 
     private static final class CountersByOperations
-            extends SimulatedKind<
-                    OperationObject<OpPnCounter, OpPnCounter.Add, Sums, ValueChange<BigInteger>>,
-                    OperationLog<OpPnCounter.Add, Sums>,
-                    ValueChange<BigInteger>> {
+            extends SimulatedOperations<OpPnCounter, OpPnCounter.Add, Sums, ValueChange<BigInteger>> {
 
         CountersByOperations() {
-            super(OperationObject.of(OpPnCounter.type()));
+            super(OpPnCounter.type());
         }
 
         @Override
-        void mutate(
-                OperationObject<OpPnCounter, OpPnCounter.Add, Sums, ValueChange<BigInteger>> live,
-                Draft draft,
-                RandomGenerator random,
-                HybridTimestamp now) {
+        OpPnCounter.Add prepare(OpPnCounter counter, Draft draft, RandomGenerator random, HybridTimestamp generation) {
             long amount = random.nextLong(-5, 10);
-            live.update(counter -> counter.increment(amount));
-            draft.bear("", amount, HybridTimestamp.ZERO);
+            draft.bear("", amount, generation);
+            return counter.increment(amount);
         }
 
         @Override
-        Object expected(List<Effect> effects) {
+        Object valueOf(List<Effect> effects) {
             return effects.stream().mapToLong(SimulatedKinds::amount).sum();
-        }
-
-        @Override
-        boolean isDeletable() {
-            return false;
-        }
-
-        @Override
-        boolean isSettled(Replica replica, String name) {
-            return in(replica, name).read(live -> live.pending() == 0);
         }
     }
 }

@@ -26,7 +26,7 @@ import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** An object of a type without dots: as a rule its state is joined whole, and it cannot be deleted. */
+/** An object of a type without dots: as a rule its state is joined whole, and it can be deleted only if it is operation-based. */
 public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectEntry<T, D, C> {
 
     private final BatchLimits batchLimits;
@@ -138,6 +138,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return lacked || hadMore ? crdt().state() : type().bottom();
     }
 
+    /* a deleted object stays: without its generation, late operations would take effect again */
     @Override
     boolean isEmpty() {
         return !isUsed();
@@ -145,7 +146,8 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     @Override
     public Fingerprint visibleFingerprint(long secret) {
-        return clockFingerprint(secret);
+        boolean isDeleted = crdt() instanceof OperationObject<?, ?, ?, ?> operations && operations.isDeleted();
+        return isDeleted ? Fingerprint.ZERO : clockFingerprint(secret);
     }
 
     @Override
@@ -189,8 +191,13 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         }
     }
 
+    /* the deltas of an operation-based object are its logs, which the compiler cannot see here */
+    @SuppressWarnings("unchecked")
     @Override
     public D delete() {
+        if (crdt() instanceof OperationObject<?, ?, ?, ?> operations) {
+            return (D) operations.delete();
+        }
         throw new IllegalStateException("'" + name() + "' is " + Article.with(type().name())
                 + ", which has no dots by which a removal could tell old from new: it cannot be deleted;"
                 + " use a type with dots, as a resettable counter or an add-wins set");

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.op;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.Tagged;
+import org.crdt4j.error.StaleReplicaException;
+import org.crdt4j.op.OperationLog.Base;
+import org.crdt4j.op.OperationLog.Logged;
+
+/** The operations of an {@link OperationObject} since its latest deletion, and their effect. Not thread-safe. */
+final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
+
+    /* Operations have two numbers. The event is a number of the replica; these numbers are shared with other objects, so they have gaps
+     * here. Peers use it to tell what they have. The dot numbers the operations of this object without gaps. CausalDelivery uses it to
+     * detect missing ones.
+     *
+     * The state consists of the effect of the delivered operations and of the waiting operations. It does not depend on kept, which only
+     * avoids sending the whole state. The event of every operation that took effect here and is not in kept is covered by forgotten, so a
+     * peer that has seen forgotten lacks at most what is in kept. forgotten may cover too much; the only consequence is that the whole
+     * state is sent unnecessarily. */
+
+    private static final int KEPT_BYTES = 4 << 20;
+
+    final T object;
+    final CausalDelivery<O> delivery;
+    private final Deque<Logged<O>> kept = new ArrayDeque<>();
+    private final Map<Dot, Logged<O>> waiting = new HashMap<>();
+    private final Map<ReplicaId, Long> events = new HashMap<>();
+    private VersionVector forgotten = VersionVector.empty();
+    private VersionVector stableOperations = VersionVector.empty();
+    private long keptBytes;
+    private boolean isCompacted;
+
+    Generation(T object, ReplicaId replica) {
+        this.object = object;
+        /* the replica provides the times, and has already refused those too far in the future */
+        this.delivery = new CausalDelivery<>(replica, new HybridClock(() -> Instant.EPOCH));
+    }
+
+    /** Returns whether there is no operation, not even a waiting one. */
+    boolean isEmpty() {
+        return waiting.isEmpty() && delivery.delivered().isEmpty();
+    }
+
+    /** Returns whether there are events of a log, in effect or waiting. */
+    boolean hasEventsOfALog() {
+        return isAnyOfALogInEffect()
+                || waiting.keySet().stream().anyMatch(dot -> SourcePartition.isOriginOf(dot.replica()));
+    }
+
+    private boolean isAnyOfALogInEffect() {
+        return delivery.delivered().origins().stream().anyMatch(SourcePartition::isOriginOf);
+    }
+
+    /** Applies an operation that the delivery counts as delivered. */
+    void tookEffect(Logged<O> logged) {
+        note(logged.event());
+        kept.addLast(logged);
+        keptBytes += sizeOf(logged);
+        while (kept.size() > OperationObject.KEPT || keptBytes > KEPT_BYTES) {
+            drop(kept.removeFirst());
+        }
+        object.effect(logged.operation());
+    }
+
+    private int sizeOf(Logged<O> logged) {
+        return object.sizeOf(logged.operation().operation());
+    }
+
+    /* accounts for an operation that is no longer kept */
+    private void drop(Logged<O> logged) {
+        keptBytes -= sizeOf(logged);
+        forget(logged.event());
+    }
+
+    private void note(Dot event) {
+        events.merge(event.replica(), event.counter(), Math::max);
+    }
+
+    private void forget(Dot event) {
+        forgotten = forgotten.with(event.replica(), event.counter());
+    }
+
+    /** Joins a log of this generation; returns whether it contained anything new. */
+    boolean join(OperationLog<O, S> delta) {
+        boolean grew = joinBase(delta.base());
+        for (Logged<O> logged : delta.operations()) {
+            grew |= take(logged);
+        }
+        return grew;
+    }
+
+    /* A log event depends on nothing and may have any time, so it might have needed metadata that a compaction has dropped. */
+    void checkStillWhole(ReplicaId origin) {
+        if (isCompacted && SourcePartition.isOriginOf(origin)) {
+            throw new StaleReplicaException(
+                    "an event of a log for an object that was compacted before it took any; keep what takes events in"
+                            + " objects of its own, and let it take the first before anybody compacts");
+        }
+    }
+
+    private boolean take(Logged<O> logged) {
+        checkStillWhole(logged.operation().dot().replica());
+        if (!delivery.replay(logged.operation())) {
+            return false;
+        }
+        deliver(logged);
+        return true;
+    }
+
+    /** Applies an operation that the delivery has accepted, and those that waited for it; or lets it wait. */
+    void deliver(Logged<O> logged) {
+        waiting.put(logged.operation().dot(), logged);
+        deliver();
+    }
+
+    private void deliver() {
+        for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
+            tookEffect(Objects.requireNonNull(waiting.remove(next.dot())));
+        }
+    }
+
+    private boolean joinBase(Base<S> base) {
+        base.events().forEach((origin, event) -> note(new Dot(origin, event)));
+        VersionVector before = delivery.delivered();
+        if (!delivery.replay(base.delivered(), base.latest())) {
+            return false;
+        }
+        forgotten = forgotten.join(base.events());
+        VersionVector contained = delivery.delivered();
+        kept.removeIf(logged -> dropIfFollowed(before, contained, logged));
+        waiting.values().removeIf(logged -> dropIfIn(contained, logged));
+        object.join(base.state());
+        deliver();
+        return true;
+    }
+
+    /* if the base contains later operations of an origin, its earlier ones are of no use to peers */
+    private boolean dropIfFollowed(VersionVector before, VersionVector contained, Logged<O> logged) {
+        ReplicaId origin = logged.operation().dot().replica();
+        if (contained.get(origin) == before.get(origin)) {
+            return false;
+        }
+        drop(logged);
+        return true;
+    }
+
+    private boolean dropIfIn(VersionVector contained, Logged<O> logged) {
+        if (!contained.covers(logged.operation().dot())) {
+            return false;
+        }
+        note(logged.event());
+        forget(logged.event());
+        return true;
+    }
+
+    OperationLog<O, S> state() {
+        Base<S> base = new Base<>(
+                VersionVector.copyOf(events),
+                delivery.delivered(),
+                delivery.save().time(),
+                object.state());
+        return OperationLog.of(base, waiting.values());
+    }
+
+    OperationLog<O, S> deltaSince(VersionVector seen, S bottom) {
+        if (seen.isEmpty() || !seen.covers(forgotten)) {
+            return state();
+        }
+        List<Logged<O>> unseen = new ArrayList<>();
+        kept.forEach(logged -> addUnseen(logged, seen, unseen));
+        waiting.values().forEach(logged -> addUnseen(logged, seen, unseen));
+        return OperationLog.of(Base.none(bottom), unseen);
+    }
+
+    private static <O> void addUnseen(Logged<O> logged, VersionVector seen, List<Logged<O>> unseen) {
+        if (!seen.covers(logged.event())) {
+            unseen.add(logged);
+        }
+    }
+
+    void compact(VersionVector stable) {
+        if (stable.covers(forgotten)) {
+            stableOperations = stableOperations.join(notKept());
+        }
+        Deque<Logged<O>> left = new ArrayDeque<>();
+        for (Logged<O> logged : kept) {
+            Tagged<O> operation = logged.operation();
+            if (stable.covers(logged.event()) && isStableAfter(operation)) {
+                stableOperations = stableOperations.with(
+                        operation.dot().replica(), operation.dot().counter());
+                drop(logged);
+            } else {
+                left.add(logged);
+            }
+        }
+        kept.clear();
+        kept.addAll(left);
+        if (!stableOperations.isEmpty() && !isAnyOfALogInEffect()) {
+            isCompacted = true;
+            object.compact(stableOperations);
+        }
+    }
+
+    /* returns the operations that took effect and are not kept; for each origin, the kept ones are its latest */
+    private VersionVector notKept() {
+        Map<ReplicaId, Long> last = new HashMap<>();
+        kept.forEach(logged -> last.putIfAbsent(
+                logged.operation().dot().replica(), logged.operation().dot().counter() - 1));
+        delivery.delivered().forEach(last::putIfAbsent);
+        last.values().removeIf(counter -> counter == 0);
+        return VersionVector.copyOf(last);
+    }
+
+    /* A replica that has received an event may still hold its operation back because it lacks another one; the operation is then not
+     * stable. */
+    private boolean isStableAfter(Tagged<O> operation) {
+        return stableOperations.get(operation.dot().replica())
+                        == operation.dot().counter() - 1
+                && stableOperations.covers(operation.dependencies());
+    }
+
+    void checkInvariants() {
+        object.checkInvariants();
+        delivery.checkInvariants();
+        if (waiting.size() != delivery.pending()) {
+            throw new IllegalStateException(
+                    waiting.size() + " operations wait, but " + delivery.pending() + " are pending");
+        }
+        for (Logged<O> logged : kept) {
+            if (!delivery.delivered().covers(logged.operation().dot())) {
+                throw new IllegalStateException(logged + " is kept as if it had taken effect");
+            }
+        }
+    }
+}
