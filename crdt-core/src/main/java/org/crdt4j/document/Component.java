@@ -219,7 +219,7 @@ final class Component {
         edits.add(
                 kind == Kind.TEXT
                         ? () -> place.updateText(text -> text.edit(before, after))
-                        : () -> place.updateRichText(rich -> rich.edit(text -> text.edit(before, after))));
+                        : () -> place.updateRichText(rich -> rich.edit(before, after)));
     }
 
     private List<Object> stored(@Nullable Object list) {

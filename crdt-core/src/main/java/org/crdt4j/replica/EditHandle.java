@@ -100,5 +100,6 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     /** Removes the object, with all that was seen in it here; what is added concurrently survives. */
     public final void delete() {
         deleteObject();
+        history.clear();
     }
 }

@@ -29,8 +29,10 @@ public final class ReplicatedList<E> extends ListHandle<Sequence<E>, E> {
         change(list -> {
             Objects.checkIndex(to, list.size());
             E element = list.get(from);
-            list.remove(from);
-            list.add(to, element);
+            if (from != to) {
+                list.remove(from);
+                list.add(to, element);
+            }
         });
     }
 }

@@ -26,7 +26,8 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
      * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
      */
     public void insert(int index, CharSequence text) {
-        change(live -> live.insert(index, text));
+        String inserted = text.toString();
+        change(live -> live.insert(index, inserted));
     }
 
     /**
@@ -36,7 +37,8 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
      * @throws IllegalArgumentException if the text has half a surrogate pair
      */
     public void append(CharSequence text) {
-        change(live -> live.append(text));
+        String added = text.toString();
+        change(live -> live.append(added));
     }
 
     /**
@@ -49,6 +51,31 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
      */
     public void delete(int start, int end) {
         change(live -> live.delete(start, end));
+    }
+
+    /**
+     * Replaces a range. The new text gets the marks of the first replaced character; a link only if the last one has it too.
+     *
+     * @param start the index of the first unit
+     * @param end the index after the last unit
+     * @param text the replacement
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public void replace(int start, int end, CharSequence text) {
+        String inserted = text.toString();
+        change(live -> live.replace(start, end, inserted));
+    }
+
+    /**
+     * Applies the changes that were made in a copy of the plain text, as {@link ReplicatedText#edit} does. Unchanged text keeps its marks.
+     *
+     * @param before the original copy
+     * @param after the changed copy
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
+     */
+    public void edit(String before, String after) {
+        change(live -> live.edit(before, after));
     }
 
     /**

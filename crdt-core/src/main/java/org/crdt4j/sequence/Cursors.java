@@ -10,6 +10,13 @@ final class Cursors {
 
     private Cursors() {}
 
+    /** Refuses an index that is not between two elements or at one of the ends. */
+    static void checkPlace(int index, int length) {
+        if (index < 0 || index > length) {
+            throw new IndexOutOfBoundsException("index " + index + " is not between 0 and the length " + length);
+        }
+    }
+
     /** A cursor around a part, which may be empty: between the elements before and after it. */
     static Cursor around(Order order, int from, int to, boolean staysBefore) {
         return new Cursor(

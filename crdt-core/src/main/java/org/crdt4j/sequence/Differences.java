@@ -3,70 +3,55 @@ package org.crdt4j.sequence;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What is different between two texts, in whole characters, or between two lists.
+ * Computes the difference between two sequences.
  *
  * <p>Myers, "An O(ND) Difference Algorithm and Its Variations", 1986.
  */
 final class Differences {
 
-    /* Texts that differ in more than MOST characters are taken to differ in all that is between their common beginning and end: the search
-     * takes the square of that number. */
+    /* The search takes the square of the number of differences, so it stops at MOST. The range is then divided at places where both
+     * sequences match, and the parts are compared separately, at most DEPTH times. */
 
     private static final int MOST = 1_000;
+    private static final int DEPTH = 4;
 
-    /** A part of the one text, and what is there in the other, in UTF-16 units. */
-    record Hunk(int from, int to, int otherFrom, int otherTo) {}
+    /** A range of the first sequence, and the range that replaces it in the second. */
+    record Hunk(int from, int to, int otherFrom, int otherTo) {
+
+        /** Returns whether this only inserts or only removes. */
+        boolean isOneSided() {
+            return from == to || otherFrom == otherTo;
+        }
+    }
 
     private final int[] one;
     private final int[] other;
-    private final int start;
-    private final int oneEnd;
-    private final int otherEnd;
+    private final int window;
+    private final List<Hunk> hunks = new ArrayList<>();
 
-    private Differences(int[] one, int[] other) {
+    private Differences(int[] one, int[] other, int window) {
         this.one = one;
         this.other = other;
-        int least = Math.min(one.length, other.length);
-        int same = 0;
-        while (same < least && one[same] == other[same]) {
-            same++;
-        }
-        int end = 0;
-        while (end < least - same && one[one.length - 1 - end] == other[other.length - 1 - end]) {
-            end++;
-        }
-        start = same;
-        oneEnd = one.length - end;
-        otherEnd = other.length - end;
+        this.window = window;
     }
 
-    /** The parts that differ, ascending; none of them touch. */
-    static List<Hunk> between(String one, String other) {
-        int[] first = one.codePoints().toArray();
-        int[] second = other.codePoints().toArray();
-        List<Hunk> hunks = new ArrayList<>();
-        int[] units = {0, 0, 0, 0};
-        for (Hunk hunk : new Differences(first, second).hunks()) {
-            /* from code points to units, going on from the hunk before */
-            int from = one.offsetByCodePoints(units[0], hunk.from - units[1]);
-            int to = one.offsetByCodePoints(from, hunk.to - hunk.from);
-            int otherFrom = other.offsetByCodePoints(units[2], hunk.otherFrom - units[3]);
-            int otherTo = other.offsetByCodePoints(otherFrom, hunk.otherTo - hunk.otherFrom);
-            hunks.add(new Hunk(from, to, otherFrom, otherTo));
-            units = new int[] {to, hunk.to, otherTo, hunk.otherTo};
-        }
-        return hunks;
-    }
-
-    /** The parts in which two lists have other elements, ascending; none of them touch. */
+    /** Returns the ranges in which two lists differ, ascending and not adjacent. */
     static List<Hunk> between(List<?> one, List<?> other) {
         Map<Object, Integer> numbers = new HashMap<>();
-        return new Differences(numbered(one, numbers), numbered(other, numbers)).hunks();
+        return between(numbered(one, numbers), numbered(other, numbers), 1);
+    }
+
+    /** The same for numbers; {@code window} is how many equal ones in a row are unlikely to be a coincidence. */
+    static List<Hunk> between(int[] one, int[] other, int window) {
+        Differences differences = new Differences(one, other, window);
+        differences.compare(new Hunk(0, one.length, 0, other.length), DEPTH);
+        return differences.joined();
     }
 
     private static int[] numbered(List<?> elements, Map<Object, Integer> numbers) {
@@ -75,36 +60,72 @@ final class Differences {
                 .toArray();
     }
 
-    private List<Hunk> hunks() {
-        if (start == oneEnd && start == otherEnd) {
-            return List.of();
+    private void compare(Hunk whole, int depth) {
+        Hunk range = trimmed(whole);
+        if (range.isOneSided()) {
+            add(range);
+            return;
         }
-        if (start == oneEnd || start == otherEnd) {
-            return List.of(new Hunk(start, oneEnd, start, otherEnd));
+        List<int[]> reached = search(range);
+        if (!reached.isEmpty()) {
+            trace(range, reached).forEach(this::add);
+            return;
         }
-        List<int[]> reached = search();
-        return reached.isEmpty() ? List.of(new Hunk(start, oneEnd, start, otherEnd)) : trace(reached);
+        List<Matches.Match> matches = depth == 0 ? List.of() : Matches.in(one, other, range, window);
+        if (matches.isEmpty()) {
+            add(range);
+            return;
+        }
+        int from = range.from;
+        int otherFrom = range.otherFrom;
+        for (Matches.Match match : matches) {
+            compare(new Hunk(from, match.index(), otherFrom, match.otherIndex()), depth - 1);
+            from = match.index() + 1;
+            otherFrom = match.otherIndex() + 1;
+        }
+        compare(new Hunk(from, range.to, otherFrom, range.otherTo), depth - 1);
     }
 
-    /* For each number of differences, how far one gets in the first text on each diagonal; none if there are too many. */
-    private List<int[]> search() {
+    private Hunk trimmed(Hunk range) {
+        int least = Math.min(range.to - range.from, range.otherTo - range.otherFrom);
+        int start = 0;
+        while (start < least && one[range.from + start] == other[range.otherFrom + start]) {
+            start++;
+        }
+        int end = 0;
+        while (end < least - start && one[range.to - 1 - end] == other[range.otherTo - 1 - end]) {
+            end++;
+        }
+        return new Hunk(range.from + start, range.to - end, range.otherFrom + start, range.otherTo - end);
+    }
+
+    private void add(Hunk hunk) {
+        if (hunk.from < hunk.to || hunk.otherFrom < hunk.otherTo) {
+            hunks.add(hunk);
+        }
+    }
+
+    /* Returns, for each number of differences, the furthest index in the first sequence on each diagonal; nothing if there are too many. */
+    private List<int[]> search(Hunk range) {
         List<int[]> reached = new ArrayList<>();
-        int[] furthest = new int[2 * MOST + 3];
-        int middle = MOST + 1;
-        furthest[middle + 1] = start;
-        for (int count = 0; count <= MOST; count++) {
+        int most = (int) Math.min(MOST, (long) range.to - range.from + range.otherTo - range.otherFrom);
+        int[] furthest = new int[2 * most + 3];
+        int middle = most + 1;
+        int shift = range.otherFrom - range.from;
+        furthest[middle + 1] = range.from;
+        for (int count = 0; count <= most; count++) {
             reached.add(Arrays.copyOfRange(furthest, middle - count - 1, middle + count + 2));
             for (int diagonal = -count; diagonal <= count; diagonal += 2) {
                 int at = middle + diagonal;
                 boolean isInsert = diagonal == -count || (diagonal != count && furthest[at - 1] < furthest[at + 1]);
                 int x = isInsert ? furthest[at + 1] : furthest[at - 1] + 1;
-                int y = x - diagonal;
-                while (x < oneEnd && y < otherEnd && one[x] == other[y]) {
+                int y = x - diagonal + shift;
+                while (x < range.to && y < range.otherTo && one[x] == other[y]) {
                     x++;
                     y++;
                 }
                 furthest[at] = x;
-                if (x >= oneEnd && y >= otherEnd) {
+                if (x >= range.to && y >= range.otherTo) {
                     return reached;
                 }
             }
@@ -112,34 +133,54 @@ final class Differences {
         return List.of();
     }
 
-    /* goes back the way that was found */
-    private List<Hunk> trace(List<int[]> reached) {
-        List<Hunk> hunks = new ArrayList<>();
-        int x = oneEnd;
-        int y = otherEnd;
+    /* Follows the path of the search backwards, and returns a hunk for each inserted or removed element. */
+    private static List<Hunk> trace(Hunk range, List<int[]> reached) {
+        List<Hunk> steps = new ArrayList<>();
+        int shift = range.otherFrom - range.from;
+        int diagonal = range.to - range.otherTo + shift;
         for (int count = reached.size() - 1; count > 0; count--) {
             int[] furthest = reached.get(count);
             int middle = count + 1;
-            int diagonal = x - y;
             boolean isInsert = diagonal == -count
                     || (diagonal != count && furthest[middle + diagonal - 1] < furthest[middle + diagonal + 1]);
-            int before = furthest[middle + (isInsert ? diagonal + 1 : diagonal - 1)];
-            int otherBefore = before - (isInsert ? diagonal + 1 : diagonal - 1);
-            int to = isInsert ? before : before + 1;
-            int otherTo = isInsert ? otherBefore + 1 : otherBefore;
-            Hunk last = hunks.isEmpty() ? null : hunks.get(hunks.size() - 1);
-            if (last != null && last.from == to && last.otherFrom == otherTo) {
-                hunks.set(hunks.size() - 1, new Hunk(before, last.to, otherBefore, last.otherTo));
+            diagonal += isInsert ? 1 : -1;
+            int x = furthest[middle + diagonal];
+            int y = x - diagonal + shift;
+            steps.add(isInsert ? new Hunk(x, x, y, y + 1) : new Hunk(x, x + 1, y, y));
+        }
+        Collections.reverse(steps);
+        return steps;
+    }
+
+    /* Joins hunks that are adjacent, or become so if the later one is moved left. Without this, the elements that follow a long insert would
+     * be matched with equal ones inside it. */
+    private List<Hunk> joined() {
+        List<Hunk> joined = new ArrayList<>();
+        for (Hunk hunk : hunks) {
+            Hunk last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            if (last != null && last.to == hunk.from) {
+                joined.set(joined.size() - 1, new Hunk(last.from, hunk.to, last.otherFrom, hunk.otherTo));
             } else {
-                hunks.add(new Hunk(before, to, otherBefore, otherTo));
+                joined.add(hunk);
             }
-            x = before;
-            y = otherBefore;
         }
-        List<Hunk> ascending = new ArrayList<>();
-        for (int index = hunks.size() - 1; index >= 0; index--) {
-            ascending.add(hunks.get(index));
+        List<Hunk> descending = new ArrayList<>();
+        for (int index = joined.size() - 1; index >= 0; index--) {
+            Hunk hunk = joined.get(index);
+            Hunk next = descending.isEmpty() ? null : descending.get(descending.size() - 1);
+            int gap = next == null ? 0 : next.from - hunk.to;
+            if (next != null && canMoveLeft(next, gap)) {
+                descending.set(
+                        descending.size() - 1, new Hunk(hunk.from, next.to - gap, hunk.otherFrom, next.otherTo - gap));
+            } else {
+                descending.add(hunk);
+            }
         }
-        return ascending;
+        Collections.reverse(descending);
+        return descending;
+    }
+
+    private boolean canMoveLeft(Hunk hunk, int by) {
+        return hunk.isOneSided() && Arrays.equals(one, hunk.to - by, hunk.to, other, hunk.otherTo - by, hunk.otherTo);
     }
 }

@@ -24,14 +24,22 @@ final class Edit {
     private final int[] present;
     private final int[] places;
 
-    /**
-     * An edit.
-     *
-     * @param length of the copy
-     * @param hunks what was changed in it
-     * @param meanwhile how the sequence differs from it now
-     */
-    Edit(int length, List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile) {
+    /* Whether an insert stays next to the unit before it, if others have inserted at the same place since. Otherwise the letters of two users
+     * who type there would alternate. In a list it comes after the other elements, which are older. */
+    private final boolean continues;
+
+    /** Returns the edit that applies some changes of a copy to the current text. */
+    static Edit ofText(String copy, List<Differences.Hunk> hunks, String now) {
+        return new Edit(copy.length(), hunks, WordDifferences.between(copy, now), true);
+    }
+
+    /** Returns the edit that applies the changes of a copy to the current list. */
+    static Edit ofList(List<?> before, List<?> after, List<?> now) {
+        return new Edit(before.size(), Differences.between(before, after), Differences.between(before, now), false);
+    }
+
+    private Edit(int length, List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile, boolean continues) {
+        this.continues = continues;
         this.hunks = hunks;
         present = new int[length];
         places = new int[length + 1];
@@ -80,7 +88,9 @@ final class Edit {
                 end = start;
             }
             if (hunk.otherFrom() < hunk.otherTo()) {
-                changes.insert(places[hunk.from()], hunk.otherFrom(), hunk.otherTo());
+                boolean follows =
+                        continues && hunk.isOneSided() && (hunk.from() == 0 || present[hunk.from() - 1] != GONE);
+                changes.insert(follows ? placeOf(hunk.from()) : places[hunk.from()], hunk.otherFrom(), hunk.otherTo());
             }
         }
     }

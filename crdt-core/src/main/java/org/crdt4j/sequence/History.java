@@ -60,6 +60,12 @@ public final class History {
         return !undone.isEmpty();
     }
 
+    /** Discards all steps. */
+    public synchronized void clear() {
+        done.clear();
+        undone.clear();
+    }
+
     /** Takes note of an edit. */
     synchronized void add(Step step) {
         if (step.isEmpty()) {

@@ -2,8 +2,8 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does to a {@link MovableList} what was changed in a copy of it.
+ * Applies the changes that were made in a copy of a {@link MovableList} to the list, with the outcome that concurrent changes have.
  *
  * @param <E> the values
  */
@@ -25,8 +25,12 @@ final class ItemEdit<E> {
     private final List<E> before;
     private final List<E> after;
 
-    /* of each item of the copy its key, null if it has gone meanwhile; for each value of the changed copy which item of the copy it is */
+    /* for each item of the copy: its key, null if it has been removed since; whether it has been moved or set since; whether moved */
     private final @Nullable String[] keys;
+    private final BitSet touched = new BitSet();
+    private final BitSet movedSince = new BitSet();
+
+    /* for each value of the changed copy: its index in the original copy */
     private final int[] sources;
 
     ItemEdit(MovableList<E> list, List<E> before, List<E> after) {
@@ -34,29 +38,29 @@ final class ItemEdit<E> {
         this.before = before;
         this.after = after;
         keys = new String[before.size()];
-        sources = new int[after.size()];
+        sources = sources(before, after, Differences.between(before, after));
         findKeys();
-        findSources();
     }
 
     private void findKeys() {
-        int item = 0;
-        int shift = 0;
-        for (Differences.Hunk meanwhile : Differences.between(before, list.value())) {
-            for (; item < meanwhile.from(); item++) {
-                keys[item] = list.items().get(item + shift).key();
+        List<E> now = list.value();
+        List<Differences.Hunk> meanwhile = Differences.between(before, now);
+        meanwhile.forEach(hunk -> touched.set(hunk.from(), hunk.to()));
+        int[] origins = sources(before, now, meanwhile);
+        for (int index = 0; index < origins.length; index++) {
+            int item = origins[index];
+            if (item != ABSENT) {
+                String key = list.items().get(index).key();
+                boolean isSameValue = now.get(index).equals(before.get(item));
+                keys[item] = isSameValue || list.wasChanged(key) ? key : null;
+                movedSince.set(item, isSameValue && touched.get(item));
             }
-            item = meanwhile.to();
-            shift = meanwhile.otherTo() - item;
-        }
-        for (; item < keys.length; item++) {
-            keys[item] = list.items().get(item + shift).key();
         }
     }
 
-    /* what has gone from one place and is at another was moved; what else is in the place of another was set */
-    private void findSources() {
-        List<Differences.Hunk> hunks = Differences.between(before, after);
+    /* A value that is missing in one place and new in another was moved. Any other value in the place of a missing one was set. */
+    private static <E> int[] sources(List<E> before, List<E> after, List<Differences.Hunk> hunks) {
+        int[] sources = new int[after.size()];
         Map<E, Deque<Integer>> gone = new HashMap<>();
         int same = 0;
         int shift = 0;
@@ -93,20 +97,20 @@ final class ItemEdit<E> {
                 }
             }
         }
+        return sources;
     }
 
     void make() {
-        Set<Integer> kept = new HashSet<>();
-        for (int source : sources) {
-            kept.add(source);
-        }
+        BitSet kept = (BitSet) touched.clone();
+        Arrays.stream(sources).filter(source -> source != ABSENT).forEach(kept::set);
         for (int item = 0; item < keys.length; item++) {
-            int index = kept.contains(item) ? ABSENT : indexOf(keys[item]);
+            int index = kept.get(item) ? ABSENT : indexOf(keys[item]);
             if (index >= 0) {
                 list.remove(index);
             }
         }
-        List<Integer> ascending = longestAscending();
+        /* the largest set of items that are still in their original order: only the others are moved */
+        List<Integer> ascending = Ascending.longestIn(sources);
         int next = 0;
         String last = null;
         for (int item = 0; item < sources.length; item++) {
@@ -116,61 +120,31 @@ final class ItemEdit<E> {
         }
     }
 
-    /* puts a value after an item, and says which item is the last one then */
+    /* Puts a value after the item `last`, and returns the item that the next value has to follow. */
     private @Nullable String put(int item, boolean stays, @Nullable String last) {
         int place = last == null ? 0 : indexOf(last) + 1;
         E value = after.get(item);
-        if (sources[item] == ABSENT) {
+        boolean isNewValue = sources[item] == ABSENT || !value.equals(before.get(sources[item]));
+        String key = sources[item] == ABSENT ? null : keys[sources[item]];
+        int index = indexOf(key);
+        if (index < 0) {
+            if (!isNewValue) {
+                return last; // it has been removed since
+            }
             list.add(place, value);
             return list.items().get(place).key();
         }
-        String key = keys[sources[item]];
-        int index = indexOf(key);
-        if (index < 0) {
-            return last; // removed meanwhile
-        }
-        if (!value.equals(before.get(sources[item]))) {
+        if (isNewValue) {
             list.set(index, value);
         }
         if (!stays) {
             list.move(index, index < place ? place - 1 : place);
         }
-        return key;
+        /* an item that another user has moved away does not take the following ones with it */
+        return stays && movedSince.get(sources[item]) ? last : key;
     }
 
     private int indexOf(@Nullable String key) {
         return key == null ? ABSENT : list.indexOfKey(key);
-    }
-
-    /* the most values that stand in the order of the copy, so that only the others have to be moved */
-    private List<Integer> longestAscending() {
-        int[] previous = new int[sources.length];
-        List<Integer> ends = new ArrayList<>();
-        for (int item = 0; item < sources.length; item++) {
-            if (sources[item] != ABSENT) {
-                int low = 0;
-                int high = ends.size();
-                while (low < high) {
-                    int middle = (low + high) >>> 1;
-                    if (sources[ends.get(middle)] < sources[item]) {
-                        low = middle + 1;
-                    } else {
-                        high = middle;
-                    }
-                }
-                previous[item] = low == 0 ? ABSENT : ends.get(low - 1);
-                if (low == ends.size()) {
-                    ends.add(item);
-                } else {
-                    ends.set(low, item);
-                }
-            }
-        }
-        List<Integer> items = new ArrayList<>();
-        for (int item = ends.isEmpty() ? ABSENT : ends.get(ends.size() - 1); item != ABSENT; item = previous[item]) {
-            items.add(item);
-        }
-        Collections.reverse(items);
-        return items;
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.Objects;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -27,6 +29,15 @@ public record Mark(
     private static final int OPEN = 0;
     private static final int BEFORE = 1;
     private static final int AFTER = 2;
+
+    boolean hasEndIn(CausalContext names) {
+        return names.covers(first) || (end != null && names.covers(end));
+    }
+
+    /** Returns this mark with the new names of characters that were inserted again. */
+    Mark renamed(Names.Renaming renaming) {
+        return new Mark(name, value, Objects.requireNonNull(renaming.of(first)), renaming.of(end), includesEnd);
+    }
 
     static WireFormat<Mark> format() {
         return new WireFormat<>() {

@@ -3,6 +3,8 @@ package org.crdt4j.sequence;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
@@ -21,12 +23,13 @@ record MarkChange(Map<String, DotFun<Stamped<Mark>>> before, Map<String, DotFun<
     /**
      * What has to come under which name. The marks that were replaced come back with their times, so those that others have made since count more.
      *
-     * @param present the marks now
+     * @param store the current text and marks
      * @param surroundings give new events
      * @return nothing if no mark of the change is left
      */
-    Map<String, DotFun<Stamped<Mark>>> reverted(
-            DotMap<String, DotFun<Stamped<Mark>>> present, ReplicaContext surroundings) {
+    Map<String, DotFun<Stamped<Mark>>> reverted(RichStore store, ReplicaContext surroundings) {
+        DotMap<String, DotFun<Stamped<Mark>>> present = store.marks();
+        Order order = store.text().order();
         Map<String, DotFun<Stamped<Mark>>> reverted = new HashMap<>();
         after.forEach((name, marks) -> {
             if (!marks.isEmpty() && present.containsKey(name)) {
@@ -36,12 +39,30 @@ record MarkChange(Map<String, DotFun<Stamped<Mark>>> before, Map<String, DotFun<
         boolean wasRemoval = after.values().stream().allMatch(DotFun::isEmpty);
         if (wasRemoval || !reverted.isEmpty()) {
             before.forEach((name, marks) -> {
-                if (!present.containsKey(name)) {
+                Stamped<Mark> last = marks.value(marks.size() - 1);
+                Mark mark = Objects.requireNonNull(last.value());
+                if (!present.containsKey(name) && MarkEnds.canPlace(mark, order)) {
                     Dot event = surroundings.nextDot();
-                    reverted.put(name, DotFun.of(event, marks.value(marks.size() - 1)));
+                    reverted.put(name, DotFun.of(event, new Stamped<>(last.time(), MarkEnds.atVisible(mark, order))));
                 }
             });
         }
         return reverted;
+    }
+
+    @Override
+    public Step.Change renamed(Names.Renaming renaming) {
+        return with(mark -> mark.renamed(renaming));
+    }
+
+    /** Returns this change with other ends for the marks that were replaced. */
+    MarkChange with(UnaryOperator<Mark> move) {
+        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>(before);
+        moved.replaceAll((name, marks) -> {
+            Stamped<Mark> last = marks.value(marks.size() - 1);
+            Mark mark = move.apply(Objects.requireNonNull(last.value()));
+            return DotFun.of(marks.dot(marks.size() - 1), new Stamped<>(last.time(), mark));
+        });
+        return new MarkChange(moved, after);
     }
 }

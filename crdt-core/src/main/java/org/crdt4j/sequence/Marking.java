@@ -24,7 +24,7 @@ final class Marking {
             Comparator.comparing((Write write) -> write.mark.time()).thenComparing(Write::dot);
 
     /* the marks from each index on, up to the next; the last index is the length */
-    private final TreeMap<Integer, Map<String, Object>> parts = new TreeMap<>();
+    private final TreeMap<Integer, Map<String, Mark>> parts = new TreeMap<>();
 
     private Marking(int length) {
         parts.put(0, Map.of());
@@ -53,7 +53,7 @@ final class Marking {
             int from = startOf(mark, order);
             int to = endOf(mark, order);
             if (from >= 0 && from < to) {
-                put(from, to, mark.name(), mark.value());
+                put(from, to, mark);
             }
         }
     }
@@ -116,15 +116,15 @@ final class Marking {
                 mark.includesEnd());
     }
 
-    private void put(int from, int to, String name, @Nullable Object value) {
+    private void put(int from, int to, Mark mark) {
         divide(from);
         divide(to);
         parts.subMap(from, to).replaceAll((index, marks) -> {
-            Map<String, Object> changed = new HashMap<>(marks);
-            if (value == null) {
-                changed.remove(name);
+            Map<String, Mark> changed = new HashMap<>(marks);
+            if (mark.value() == null) {
+                changed.remove(mark.name());
             } else {
-                changed.put(name, value);
+                changed.put(mark.name(), mark);
             }
             return changed;
         });
@@ -140,8 +140,16 @@ final class Marking {
         return parts.lastKey();
     }
 
-    Map<String, Object> at(int index) {
+    /** Returns the marks of a character by their names. */
+    Map<String, Mark> marksAt(int index) {
         return parts.floorEntry(index).getValue();
+    }
+
+    /** Returns the values of these marks. */
+    Map<String, Object> at(int index) {
+        Map<String, Object> values = new HashMap<>();
+        marksAt(index).forEach((name, mark) -> values.put(name, Objects.requireNonNull(mark.value())));
+        return values;
     }
 
     /** The text in parts that have the same marks. */
@@ -166,7 +174,7 @@ final class Marking {
             int shift = splice.inserted().length() - splice.removed();
             divide(splice.index());
             divide(end);
-            Map<Integer, Map<String, Object>> after = new TreeMap<>();
+            Map<Integer, Map<String, Mark>> after = new TreeMap<>();
             parts.tailMap(end).forEach((index, marks) -> after.put(index + shift, marks));
             parts.tailMap(splice.index()).clear();
             if (!splice.inserted().isEmpty()) {
@@ -182,7 +190,7 @@ final class Marking {
         int from = 0;
         while (from < length()) {
             int to = Math.min(parts.higherKey(from), later.parts.higherKey(from));
-            if (!at(from).equals(later.at(from))) {
+            if (!marksAt(from).equals(later.marksAt(from)) && !at(from).equals(later.at(from))) {
                 Marked last = marked.isEmpty() ? null : marked.get(marked.size() - 1);
                 if (last != null && last.end() == from && last.marks().equals(later.at(from))) {
                     marked.set(marked.size() - 1, new Marked(last.start(), to, last.marks()));

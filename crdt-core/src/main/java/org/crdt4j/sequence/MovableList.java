@@ -112,14 +112,14 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
 
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> add(int index, E value) {
-        Objects.checkFromToIndex(index, size(), size());
+        Cursors.checkPlace(index, size());
         admit(value);
         return insert(index, value);
     }
 
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> addAll(int index, Collection<? extends E> values) {
-        Objects.checkFromToIndex(index, size(), size());
+        Cursors.checkPlace(index, size());
         List<E> added = List.copyOf(values);
         added.forEach(this::admit);
         return inOneDelta(() -> {
@@ -182,6 +182,12 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         Dot event = replicaContext().nextDot();
         Stamped<Position> place = new Stamped<>(time, placeAt(from < to ? to + 1 : to, event));
         return write(key, event, new Item<>(before.value(), place));
+    }
+
+    /** Returns whether an item has been set or moved since it was added. */
+    boolean wasChanged(String key) {
+        Item<E> item = item(key);
+        return !item.value().time().equals(item.place().time());
     }
 
     private Item<E> item(String key) {
@@ -285,7 +291,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     private Cursor cursor(int index, boolean staysBefore) {
-        Objects.checkFromToIndex(index, size(), size());
+        Cursors.checkPlace(index, size());
         return new Cursor(
                 index,
                 staysBefore,

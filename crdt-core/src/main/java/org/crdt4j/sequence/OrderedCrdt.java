@@ -2,7 +2,6 @@
 package org.crdt4j.sequence;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -187,7 +186,7 @@ abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C> implem
 
     /** Refuses an index that is no place between two elements. */
     void checkPlace(int index) {
-        Objects.checkFromToIndex(index, order().length(), order().length());
+        Cursors.checkPlace(index, order().length());
     }
 
     /** The nearest place that is not within something that belongs together. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -120,11 +121,16 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     public Causal<RichStore> edit(Consumer<? super Text> edits) {
         RichStore before = store();
         Text child = child();
-        Causal<SequenceStore> delta = child.inOneDelta(() -> child.record(recorder.step(), () -> edits.accept(child)));
+        Step step = recorder.step();
+        int recorded = step == null ? 0 : step.size();
+        Causal<SequenceStore> delta = child.inOneDelta(() -> child.record(step, () -> edits.accept(child)));
         if (delta.isBottom()) {
             return new Causal<>(RichStore.EMPTY, CausalContext.empty());
         }
         RichStore after = new RichStore(storeOf(child), before.marks());
+        if (step != null && !before.marks().isEmpty()) {
+            step.keepEnds(recorded, MarkEnds.of(before, after.text().order()));
+        }
         return committed(before, after, RichStore.ofText(delta.store()), delta.context());
     }
 
@@ -146,7 +152,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
      * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
      */
     public Causal<RichStore> insert(int index, CharSequence text) {
-        return edit(live -> live.insert(index, text));
+        return typed(live -> live.insert(index, text));
     }
 
     /**
@@ -157,7 +163,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
      * @throws IllegalArgumentException if the text has half a surrogate pair
      */
     public Causal<RichStore> append(CharSequence text) {
-        return edit(live -> live.append(text));
+        return typed(live -> live.append(text));
     }
 
     /**
@@ -171,6 +177,46 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
      */
     public Causal<RichStore> delete(int start, int end) {
         return edit(live -> live.delete(start, end));
+    }
+
+    /**
+     * Replaces a range. The new text gets the marks of the first replaced character; a link only if the last one has it too.
+     *
+     * @param start the index of the first unit
+     * @param end the index after the last unit
+     * @param text the replacement
+     * @return the delta
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
+     */
+    public Causal<RichStore> replace(int start, int end, CharSequence text) {
+        return typed(live -> live.replace(start, end, text));
+    }
+
+    /**
+     * Applies the changes that were made in a copy of the plain text, as {@link Text#edit} does. Unchanged text keeps its marks.
+     *
+     * @param before the original copy
+     * @param after the changed copy
+     * @return the delta, which is empty if nothing differs
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
+     */
+    public Causal<RichStore> edit(String before, String after) {
+        return typed(live -> live.edit(before, after));
+    }
+
+    /* Edits the text, and then corrects the marks of new text that lies beside removed characters. */
+    private Causal<RichStore> typed(Consumer<? super Text> edits) {
+        if (store().marks().isEmpty()) {
+            return edit(edits);
+        }
+        return inOneDelta(() -> {
+            RichStore before = store();
+            edit(edits);
+            for (Inheritance.Correction missing : Inheritance.corrections(before, store())) {
+                write(missing.start(), missing.end(), missing.name(), missing.value(), missing.exactly());
+            }
+        });
     }
 
     /**
@@ -272,7 +318,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         }
         Step step = recorder.step();
         if (step != null) {
-            step.add(new MarkChange(replaced, touched));
+            step.add(new MarkChange(replaced, touched).with(mark -> MarkEnds.atVisible(mark, order())));
         }
         return committed(
                 before,
@@ -300,14 +346,36 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     private Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         AtomicReference<Names.@Nullable Renaming> renaming = new AtomicReference<>();
         if (change instanceof MarkChange marks) {
-            Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store().marks(), replicaContext());
+            Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store(), replicaContext());
             if (!reverted.isEmpty()) {
                 recorder.record(reverse, () -> replace(reverted));
             }
+        } else if (change instanceof MarkEnds ends) {
+            moveMarks((key, mark) -> ends.marks().getOrDefault(key, mark));
         } else {
-            edit(text -> renaming.set(text.revert(change, reverse)));
+            recorder.record(reverse, () -> edit(text -> renaming.set(text.revert(change, reverse))));
         }
-        return renaming.get();
+        Names.Renaming renamed = renaming.get();
+        if (renamed != null) {
+            moveMarks((key, mark) -> mark.renamed(renamed));
+        }
+        return renamed;
+    }
+
+    /* Gives marks other ends. They keep their keys and times, so earlier steps still find them, and later marks still win. */
+    private void moveMarks(BiFunction<String, Mark, Mark> move) {
+        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
+        store().marks().forEach((key, marks) -> {
+            Stamped<Mark> last = marks.value(marks.size() - 1);
+            Mark mark = move.apply(key, Objects.requireNonNull(last.value()));
+            if (!mark.equals(last.value()) && MarkEnds.canPlace(mark, order())) {
+                Stamped<Mark> placed = new Stamped<>(last.time(), MarkEnds.atVisible(mark, order()));
+                moved.put(key, DotFun.of(replicaContext().nextDot(), placed));
+            }
+        });
+        if (!moved.isEmpty()) {
+            recorder.record(null, () -> replace(moved));
+        }
     }
 
     @Override

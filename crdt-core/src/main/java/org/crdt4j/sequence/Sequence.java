@@ -92,14 +92,14 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
 
     @Override
     public Causal<SequenceStore> add(int index, E element) {
-        Objects.checkFromToIndex(index, size(), size());
+        Cursors.checkPlace(index, size());
         replicaContext().admit(Objects.requireNonNull(element, "element"));
         return insertUnits(index, new Object[] {element});
     }
 
     @Override
     public Causal<SequenceStore> addAll(int index, Collection<? extends E> elements) {
-        Objects.checkFromToIndex(index, size(), size());
+        Cursors.checkPlace(index, size());
         Object[] units = elements.toArray();
         admit(units, 0, units.length);
         return insertUnits(index, units);
@@ -126,7 +126,7 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
 
     @Override
     public Causal<SequenceStore> edit(List<? extends E> before, List<? extends E> after) {
-        Edit edit = new Edit(before.size(), Differences.between(before, after), Differences.between(before, value()));
+        Edit edit = Edit.ofList(before, after, value());
         Object[] units = List.copyOf(after).toArray();
         edit.make(new Edit.Changes() {
             @Override

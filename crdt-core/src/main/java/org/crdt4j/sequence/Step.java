@@ -52,6 +52,17 @@ final class Step {
         changes.add(change);
     }
 
+    int size() {
+        return changes.size();
+    }
+
+    /** Records the ends of marks as they were before the changes from an index on. They are restored after those changes are reverted. */
+    void keepEnds(int index, MarkEnds ends) {
+        if (!ends.marks().isEmpty()) {
+            changes.add(index, ends);
+        }
+    }
+
     boolean isEmpty() {
         return changes.isEmpty();
     }
@@ -94,19 +105,26 @@ final class Step {
 
     /** Makes the next step a part of this one, if it only goes on typing or deleting, and says whether it does. */
     boolean takes(Step next) {
-        if (changes.size() != 1 || next.changes.size() != 1) {
+        if (!isSingleEdit() || !next.isSingleEdit()) {
             return false;
         }
+        Change mine = changes.get(size() - 1);
+        Change theirs = next.changes.get(next.size() - 1);
         Change both = null;
-        if (changes.get(0) instanceof Inserted one && next.changes.get(0) instanceof Inserted other) {
+        if (mine instanceof Inserted one && theirs instanceof Inserted other) {
             both = one.and(other);
-        } else if (changes.get(0) instanceof Removed one && next.changes.get(0) instanceof Removed other) {
+        } else if (mine instanceof Removed one && theirs instanceof Removed other) {
             both = one.and(other);
         }
         if (both != null) {
-            changes.set(0, both);
+            changes.set(size() - 1, both);
+            changes.addAll(size() - 1, next.changes.subList(0, next.size() - 1));
         }
         return both != null;
+    }
+
+    private boolean isSingleEdit() {
+        return size() == 1 || changes.subList(0, size() - 1).stream().allMatch(MarkEnds.class::isInstance);
     }
 
     private record Inserted(@Nullable Dot previous, Names names, boolean isWithinWord, boolean endsWord)

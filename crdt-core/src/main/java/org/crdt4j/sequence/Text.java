@@ -164,7 +164,7 @@ public final class Text extends OrderedCrdt<TextChange> {
      */
     public Causal<SequenceStore> edit(String before, String after) {
         wellFormed(after);
-        Edit edit = new Edit(before.length(), Differences.between(before, after), Differences.between(before, value()));
+        Edit edit = Edit.ofText(before, WordDifferences.between(before, after), value());
         return inOneDelta(() -> edit.make(new Edit.Changes() {
             @Override
             public void remove(int from, int to) {
@@ -186,7 +186,7 @@ public final class Text extends OrderedCrdt<TextChange> {
      * @return the changes
      */
     public static TextChange difference(String before, String after) {
-        return new TextChange(Differences.between(before, after).stream()
+        return new TextChange(WordDifferences.between(before, after).stream()
                 .map(hunk -> new TextChange.Splice(
                         hunk.otherFrom(), hunk.to() - hunk.from(), after.substring(hunk.otherFrom(), hunk.otherTo())))
                 .toList());
@@ -201,8 +201,8 @@ public final class Text extends OrderedCrdt<TextChange> {
      * @throws IndexOutOfBoundsException if there is no such place in the copy
      */
     public Cursor cursor(String copy, int index) {
-        Objects.checkFromToIndex(index, copy.length(), copy.length());
-        Edit meanwhile = new Edit(copy.length(), List.of(), Differences.between(copy, value()));
+        Cursors.checkPlace(index, copy.length());
+        Edit meanwhile = Edit.ofText(copy, List.of(), value());
         return cursor(settled(meanwhile.placeOf(index)));
     }
 
@@ -239,7 +239,7 @@ public final class Text extends OrderedCrdt<TextChange> {
     @Override
     void checkPlace(int index) {
         Order order = order();
-        Objects.checkFromToIndex(index, order.length(), order.length());
+        Cursors.checkPlace(index, order.length());
         checkWhole(order, index);
     }
 

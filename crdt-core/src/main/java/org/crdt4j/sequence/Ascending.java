@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.sequence;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Finds a longest increasing subsequence, in O(n log n). */
+final class Ascending {
+
+    private static final int NONE = -1;
+
+    private Ascending() {}
+
+    /** Returns the indexes of its numbers. Negative numbers are skipped. */
+    static List<Integer> longestIn(int[] numbers) {
+        int[] previous = new int[numbers.length];
+        int[] ends = new int[numbers.length];
+        int length = 0;
+        for (int index = 0; index < numbers.length; index++) {
+            if (numbers[index] >= 0) {
+                int low = 0;
+                int high = length;
+                while (low < high) {
+                    int middle = (low + high) >>> 1;
+                    if (numbers[ends[middle]] < numbers[index]) {
+                        low = middle + 1;
+                    } else {
+                        high = middle;
+                    }
+                }
+                previous[index] = low == 0 ? NONE : ends[low - 1];
+                ends[low] = index;
+                length = Math.max(length, low + 1);
+            }
+        }
+        List<Integer> indexes = new ArrayList<>(length);
+        for (int index = length == 0 ? NONE : ends[length - 1]; index != NONE; index = previous[index]) {
+            indexes.add(index);
+        }
+        Collections.reverse(indexes);
+        return indexes;
+    }
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.sequence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.TextChange;
+import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code edit(before, after)} changes what the user changed and nothing else, however large the changes are. */
+class EditTest {
+
+    private final Text alice = new Text(context(1));
+    private final Text bob = new Text(context(2));
+
+    private static ReplicaContext context(long replica) {
+        return ReplicaContext.of(ReplicaId.of(replica), new HybridClock(() -> Instant.EPOCH));
+    }
+
+    private static String words(int count, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        StringBuilder text = new StringBuilder();
+        for (int word = 0; word < count; word++) {
+            text.append(random.nextInt(4) == 0 ? "the" : Integer.toString(random.nextInt(50_000), 36));
+            text.append(' ');
+        }
+        return text.toString();
+    }
+
+    private String merged(String base, String alices, String bobs) {
+        bob.join(alice.append(base));
+        alice.edit(base, alices);
+        alice.join(bob.edit(base, bobs));
+        return alice.value();
+    }
+
+    @Test
+    void twoFormsThatTypeAtOnePlace_areNotMixed() {
+        String first = "hello all";
+        String second = "GOOD DAYS";
+        for (int typed = 1; typed <= first.length(); typed++) {
+            alice.edit(first.substring(0, typed - 1), first.substring(0, typed));
+            alice.edit(second.substring(0, typed - 1), second.substring(0, typed));
+        }
+
+        assertEquals(second + first, alice.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "the weather today, the theatre today, the new harbour today, the new harbourtheatre today",
+        "one two three, one ten two three, one three, one ten three",
+        "buy bread now, buy butter now, buy now, buy butternow",
+        "recieve it, receive it, recieves it, receives it",
+        "cat, cats, bobcat, bobcats",
+        "今日は晴れ, 今日は雨れ, 明日は晴れ, 明日は雨れ"
+    })
+    void concurrentEdits_keepWordsWhole(String base, String alices, String bobs, String expected) {
+        assertEquals(expected, merged(base, alices, bobs));
+    }
+
+    @Test
+    void twoLongPastes_eachWithAChangeElsewhere_doubleNothing() {
+        String top = words(1_500, 1);
+        String bottom = words(1_500, 2);
+        String first = words(1_200, 3);
+        String second = words(1_200, 4);
+
+        String merged =
+                merged(top + bottom + "end", first + top + bottom + "end!", "> " + top + second + bottom + "end");
+
+        String rest = top + second + bottom + "end!";
+        assertTrue(merged.equals(first + "> " + rest) || merged.equals("> " + first + rest));
+    }
+
+    @Test
+    void changeOfACopy_isMade_afterOthersHaveChangedMuch() {
+        String copy = words(1_000, 1) + "OBSOLETE " + words(1_000, 2);
+        String now = words(1_200, 3) + copy + "end";
+        alice.append(now);
+
+        alice.edit(copy, copy.replace("OBSOLETE", "new"));
+
+        assertEquals(now.replace("OBSOLETE", "new"), alice.value());
+    }
+
+    @Test
+    void longPaste_intoRepetitiveText_removesNothing() {
+        String base = "ten chars ".repeat(1_000);
+
+        List<TextChange.Splice> splices =
+                Text.difference(base, words(1_200, 1) + base + "end").splices();
+
+        assertEquals(0, splices.stream().mapToInt(TextChange.Splice::removed).sum());
+    }
+
+    @Test
+    void difference_leadsToTheOtherText() {
+        for (int seed = 0; seed < Scale.of(300); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int length = seed % 100 == 0 ? 4_000 : 30;
+            String before = draw(random, length);
+            String after = random.nextBoolean() ? draw(random, length) : draw(random, 4) + before + draw(random, 4);
+            Text text = new Text(context(3));
+            text.append(before);
+            StringBuilder spliced = new StringBuilder(before);
+
+            text.edit(before, after);
+            Text.difference(before, after).applyTo(spliced);
+
+            assertEquals(after, text.value(), "seed " + seed);
+            assertEquals(after, spliced.toString(), "seed " + seed);
+        }
+    }
+
+    private static String draw(SplittableRandom random, int most) {
+        List<String> parts = List.of("a", "b", "c", " ", "\n", ".", "日", "😀", "😁", "𝒜", "𝒞", "\u200D");
+        StringBuilder drawn = new StringBuilder();
+        for (int left = random.nextInt(most); left > 0; left--) {
+            drawn.append(parts.get(random.nextInt(parts.size())));
+        }
+        return drawn.toString();
+    }
+
+    @Test
+    void manyChangesOfAList_leaveAConcurrentRemoval() {
+        List<Integer> base = IntStream.range(0, 3_000).boxed().toList();
+        Sequence<Integer> one = new Sequence<>(context(1));
+        Sequence<Integer> other = new Sequence<>(context(2));
+        other.join(one.addAll(0, base));
+        List<Integer> odd = new ArrayList<>(base);
+        odd.removeIf(number -> number % 2 == 0);
+
+        one.edit(base, odd);
+        one.join(other.remove(1_501));
+
+        odd.remove(Integer.valueOf(1_501));
+        assertEquals(odd, one.value());
+    }
+
+    /* The copy is "a b c d". The second column is what another user has done since. */
+    @ParameterizedTest
+    @CsvSource({
+        "A b c d, move, b c d A",
+        "a b x c d, move, b x c d a",
+        "a x b c d, move, x b c d a",
+        "b c d, move, b c d a",
+        "b c d a, set, b c d Z",
+        "b c d, set, Z b c d",
+        "a x b c d, set, Z x b c d",
+        "A b c d, remove, A b c d",
+        "b c d a, remove, b c d",
+        "A b c d, replace, A Z b c d"
+    })
+    void copyOfAMovableList_isMergedWithWhatHappenedSince(String changed, String meanwhile, String expected) {
+        List<String> copy = List.of("a", "b", "c", "d");
+        MovableList<String> list = new MovableList<>(context(1));
+        list.addAll(0, copy);
+        switch (meanwhile) {
+            case "move" -> list.move(0, 3);
+            case "set" -> list.set(0, "Z");
+            case "remove" -> list.remove(0);
+            default -> {
+                list.remove(0);
+                list.add(0, "Z");
+            }
+        }
+
+        list.edit(copy, List.of(changed.split(" ")));
+
+        assertEquals(expected, String.join(" ", list.value()));
+    }
+}
