@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
-/** A column of dot sets. There is no payload besides the dot. */
+/** A column of dot sets. The dot is the only payload. */
 final class DotSetColumn extends DotColumn<DotSet> {
 
     DotSetColumn() {}

@@ -114,7 +114,7 @@ final class ArrayValues {
     static void checkNoKey(Object array, ValueWriter out) {
         if (out.isKey()) {
             throw new IllegalArgumentException("an array (" + array.getClass().getSimpleName()
-                    + ") is equal to itself only, so it cannot be a key or an element: use a List, or a record that"
+                    + ") is compared by identity, so it cannot be a key or an element: use a List, or a record that"
                     + " defines equals");
         }
     }
@@ -185,7 +185,7 @@ final class ArrayValues {
         if (id < 0) {
             throw new IllegalArgumentException("an array of " + element.getName() + " ("
                     + array.getClass().getSimpleName()
-                    + "), which is no registered class: use a List, or register the array with a codec of its own, "
+                    + "), which is not a registered class: use a List, or register the array with a codec of its own, "
                     + "Codec.builder().register(" + array.getClass().getSimpleName() + ".class, id, writer, reader)");
         }
         return id;

@@ -120,7 +120,7 @@ final class Compression {
             }
             return message;
         } catch (DataFormatException damage) {
-            throw new CorruptDataException("no valid message: damaged where it is compressed", damage);
+            throw new CorruptDataException("no valid message: the compressed data is damaged", damage);
         } finally {
             inflater.end();
         }

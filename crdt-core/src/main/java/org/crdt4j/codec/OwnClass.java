@@ -51,7 +51,7 @@ record OwnClass(int id, Class<?> type, Function<Object, ?> writer, Function<Obje
                     this, "is stored as a value that is not known here in all its parts: update this node"));
         }
         if (stored == null) {
-            throw WireInput.corrupt("null in the place of a value with a codec of its own");
+            throw WireInput.corrupt("a value with a custom codec is null");
         }
         Object value;
         try {

@@ -77,7 +77,7 @@ final class Text {
     static String read(ByteReader in) {
         int tag = in.read();
         if (!isText(tag)) {
-            throw WireInput.corrupt("something else in the place of a string");
+            throw WireInput.corrupt("a string was expected");
         }
         return read(tag, in);
     }
@@ -129,7 +129,7 @@ final class Text {
         }
         String text = new String(units);
         if (isProper(text)) {
-            throw WireInput.corrupt("a proper string in the form of an improper one");
+            throw WireInput.corrupt("a well-formed string is encoded as UTF-16");
         }
         return text;
     }

@@ -172,7 +172,7 @@ final class Times {
         if (in.readPart() instanceof ZoneId zone) {
             return ZonedDateTime.ofInstant(instant, zone);
         }
-        throw WireInput.corrupt("something else in the place of a time zone");
+        throw WireInput.corrupt("a time zone was expected");
     }
 
     private static ZoneId readRegion(ByteReader in) {

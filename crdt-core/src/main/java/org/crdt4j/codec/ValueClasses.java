@@ -125,8 +125,9 @@ final class ValueClasses {
                         ? "Codec.builder().register(" + name + ".class, id) does it for enums, records and plain"
                                 + " classes; for any other class, "
                         : "")
-                + "Codec.builder().register(" + name + ".class, id, writer, reader) says which value stands for it."
-                + " The id is the same at every replica");
+                + "Codec.builder().register(" + name
+                + ".class, id, writer, reader) converts it to a value that can be stored."
+                + " Use the same id at every replica");
     }
 
     /* a constant with a body has its own class */

@@ -161,7 +161,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      */
     public Rights decrement(long amount) {
         checkAmount(amount);
-        checkRights(amount, "count down");
+        checkRights(amount, "subtract");
         if (amount == 0) {
             return Rights.none();
         }
@@ -194,7 +194,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         checkAmount(amount);
         if (Objects.requireNonNull(to, "to").equals(replica)) {
             throw new IllegalArgumentException(
-                    "rights cannot be transferred to their owner: name another replica than " + to);
+                    "rights cannot be transferred to their owner: choose a replica other than " + to);
         }
         checkRights(amount, "transfer");
         if (amount == 0) {
@@ -212,8 +212,11 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     private void checkRights(long amount, String what) {
         BigInteger own = ownRights();
         if (own.compareTo(BigInteger.valueOf(amount)) < 0) {
-            throw new InsufficientRightsException("this replica has rights to " + what + " " + own + ", not " + amount
-                    + richest().map(peer -> ": ask " + peer + " for a transfer").orElse(""));
+            throw new InsufficientRightsException(
+                    "cannot " + what + " " + amount + ": this replica has rights for " + own
+                            + richest()
+                                    .map(peer -> "; get more with requestRights, or by a transfer from " + peer)
+                                    .orElse(""));
         }
     }
 

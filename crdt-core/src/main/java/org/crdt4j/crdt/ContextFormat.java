@@ -87,7 +87,7 @@ final class ContextFormat implements WireFormat<CausalContext> {
             long high = low + in.readCount();
             /* least is negative after an interval that ends at Long.MAX_VALUE or one below */
             if (least < 1 || low < least || high < low) {
-                throw WireInput.corrupt("an interval of event numbers beyond all bounds");
+                throw WireInput.corrupt("an interval of event numbers overflows");
             }
             context.add(origin, low, high);
             least = high + 2;

@@ -71,7 +71,7 @@ final class DotRuns implements DotMapFormat.Column<DotSet> {
         }
         in.readDot((origin, counter) -> {
             if (counter > Long.MAX_VALUE - length) {
-                throw WireInput.corrupt("a run of dots beyond all bounds");
+                throw WireInput.corrupt("a run of dots overflows");
             }
             for (long offset = 0; offset < length; offset++) {
                 stores.add(DotSet.of(origin, counter + offset));

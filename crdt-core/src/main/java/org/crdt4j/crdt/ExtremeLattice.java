@@ -25,9 +25,8 @@ record ExtremeLattice<V>(Comparator<? super V> order) implements Lattice<Optiona
         }
         int byText = one.toString().compareTo(other.toString());
         if (byText == 0) {
-            throw new IllegalArgumentException(
-                    "neither the order nor toString tells two values apart that are not equal: " + one + "; give "
-                            + one.getClass().getName() + " an order that agrees with equals");
+            throw new IllegalArgumentException("two unequal values have the same order and the same toString: " + one
+                    + "; give " + one.getClass().getName() + " an order that agrees with equals");
         }
         return byText;
     }

@@ -193,9 +193,8 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      */
     public final void checkOrder(K key, HybridTimestamp time) {
         if (time.compareTo(forgottenUntil) <= 0 && store().get(key) == null) {
-            throw new IllegalArgumentException(
-                    "a write as of " + time + " cannot be put in order any more: removals until " + forgottenUntil
-                            + " were compacted; compact only when no older writes can come");
+            throw new IllegalArgumentException("a write as of " + time + " can no longer be ordered: removals until "
+                    + forgottenUntil + " were compacted; compact only when no older writes can come");
         }
     }
 

@@ -92,7 +92,7 @@ public interface ReplicaContext extends EventSource {
      * @throws IllegalStateException if this context has no such clock
      */
     default long monotonicNanos() {
-        throw new IllegalStateException("no monotonic clock, which leases need: ReplicaContext.of takes a ticker");
+        throw new IllegalStateException("leases need a monotonic clock: pass a ticker to ReplicaContext.of");
     }
 
     /**
@@ -104,7 +104,7 @@ public interface ReplicaContext extends EventSource {
      */
     static ReplicaContext of(ReplicaId replica, HybridClock clock) {
         return of(replica, clock, () -> {
-            throw new IllegalStateException("no monotonic clock, which leases need: ReplicaContext.of takes a ticker");
+            throw new IllegalStateException("leases need a monotonic clock: pass a ticker to ReplicaContext.of");
         });
     }
 

@@ -285,7 +285,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
                 parents.add(parent);
             } else if (store().get(parent) != null || !replicaContext().seen().covers(parent)) {
                 throw new IllegalArgumentException(
-                        "post " + parent + " is not visible here: only what is visible can be answered");
+                        "post " + parent + " is not visible here: only visible posts can be answered");
             }
         }
         return DotSet.of(parents.toArray(new Dot[0]));

@@ -45,7 +45,7 @@ public record Leased<V>(V value, long leaseMillis) {
     }
 
     private static String bounds(Object lease) {
-        return "a lease must be longer than nothing and at most " + MAX_LEASE.toDays() + " days: " + lease;
+        return "a lease must be positive and at most " + MAX_LEASE.toDays() + " days: " + lease;
     }
 
     static <V> WireFormat<Leased<V>> format(WireFormat<V> value) {

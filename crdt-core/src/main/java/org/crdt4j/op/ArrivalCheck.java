@@ -93,7 +93,7 @@ final class ArrivalCheck<O> {
         if (ahead > limits.maxAhead()) {
             throw new LimitExceededException(dot + " needs " + origin.id + ":" + counter + ", which is " + ahead
                     + " ahead of what was delivered, more than the limit of " + limits.maxAhead()
-                    + "; have it sent again later");
+                    + "; resend it later");
         }
     }
 

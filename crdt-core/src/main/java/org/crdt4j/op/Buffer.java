@@ -131,7 +131,7 @@ final class Buffer<O> {
             throw new LimitExceededException("no room for " + dot + " of " + bytes + " bytes: " + waiting
                     + " operations of " + waitingBytes + " bytes wait already, the limits are " + limits.maxWaiting()
                     + " and " + limits.maxWaitingBytes()
-                    + "; have those sent again that missing() names, then this one");
+                    + "; resend the operations that missing() lists, then this one");
         }
     }
 

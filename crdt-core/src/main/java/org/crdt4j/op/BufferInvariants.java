@@ -58,7 +58,7 @@ final class BufferInvariants<O> {
         if (origin.next != null) {
             nexts++;
             demand(origin.isReady == !origin.hasMoreNeeds(), origin.id + " is ready, and lacks something");
-            demand(origin.isReady == (origin.awaited == null), origin.id + " waits for nobody, or in vain");
+            demand(origin.isReady == (origin.awaited == null), origin.id + " has an inconsistent dependency");
             waiting += origin.awaited == null ? 0 : 1;
             checkWaiting(origin);
         }

@@ -226,7 +226,7 @@ public final class EventWindow {
     private State joined(State other) {
         if (other.windowMillis != windowMillis) {
             throw new IncompatibleTypeException("a window of " + other.windowMillis + " ms cannot be joined to one of "
-                    + windowMillis + " ms: give all consumers the same");
+                    + windowMillis + " ms: use the same window at all consumers");
         }
         State joined = state().join(other);
         if (joined.ids.size() > maxIds) {

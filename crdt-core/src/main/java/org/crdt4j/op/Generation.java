@@ -108,7 +108,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         if (isCompacted && SourcePartition.isOriginOf(origin)) {
             throw new StaleReplicaException(
                     "an event of a log for an object that was compacted before it took any; keep what takes events in"
-                            + " objects of its own, and let it take the first before anybody compacts");
+                            + " objects of its own, and let it take the first before any replica compacts");
         }
     }
 

@@ -84,7 +84,7 @@ public final class OpGrowOnlyCounter implements OpCrdt<OpPnCounter.Add, Sums, Va
     public OpPnCounter.Add increment(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException(
-                    "this counter only grows: " + amount + "; use an OpPnCounter to take away");
+                    "this counter only grows: " + amount + "; use an OpPnCounter to decrement");
         }
         return new OpPnCounter.Add(amount);
     }

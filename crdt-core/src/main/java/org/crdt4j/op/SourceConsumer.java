@@ -343,8 +343,9 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
             return;
         }
         if (position(source) > 0 || lowestPending(known.origin) < start) {
-            throw new DuplicateReplicaException("of " + source + " events count from " + known.start
-                    + " on here and from " + start + " on there: start alike at all consumers, or join before reading");
+            throw new DuplicateReplicaException(
+                    "of " + source + " events count from " + known.start + " on here and from " + start
+                            + " on there: use the same start at all consumers, or join before reading");
         }
     }
 

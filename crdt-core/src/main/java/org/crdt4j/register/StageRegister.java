@@ -92,7 +92,7 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
     @Override
     public void checkInvariants() {
         if (!stages.names().contains(value())) {
-            throw new IllegalStateException("'" + value() + "' is none of the stages " + stages);
+            throw new IllegalStateException("'" + value() + "' is not one of the stages " + stages);
         }
     }
 }

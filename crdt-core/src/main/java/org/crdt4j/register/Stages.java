@@ -72,7 +72,7 @@ public final class Stages implements Lattice<String> {
 
     String check(String stage) {
         if (!joins.containsKey(Objects.requireNonNull(stage, "stage"))) {
-            throw new IllegalArgumentException("'" + stage + "' is none of the stages " + joins.keySet());
+            throw new IllegalArgumentException("'" + stage + "' is not one of the stages " + joins.keySet());
         }
         return stage;
     }
@@ -103,7 +103,7 @@ public final class Stages implements Lattice<String> {
             public String read(WireInput in) {
                 Object stage = in.readValue();
                 if (!(stage instanceof String name) || !joins.containsKey(name)) {
-                    throw new IncompatibleTypeException("'" + stage + "' is none of the stages " + joins.keySet()
+                    throw new IncompatibleTypeException("'" + stage + "' is not one of the stages " + joins.keySet()
                             + ": all replicas must know the same stages");
                 }
                 return name;
@@ -184,7 +184,7 @@ public final class Stages implements Lattice<String> {
                             Objects.requireNonNull(notBefore.get(stage)).size() == notBefore.size())
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("no stage comes before all others of "
-                            + notBefore.keySet() + ": declare one in which everything begins"));
+                            + notBefore.keySet() + ": declare a single initial stage"));
         }
 
         /* returns the common successor from which all the others can be reached */

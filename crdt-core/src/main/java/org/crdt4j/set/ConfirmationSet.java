@@ -102,7 +102,7 @@ public final class ConfirmationSet<P>
                 LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> delta = format.read(in);
                 Map<?, ? extends Optional<?>> seals = delta.value().first();
                 if (!seals.entrySet().stream().allMatch(seal -> isSeal(seal.getKey(), seal.getValue()))) {
-                    throw WireInput.corrupt("a seal that demands what its participants cannot give");
+                    throw WireInput.corrupt("a seal requires an impossible number of confirmations");
                 }
                 return delta;
             }
@@ -174,7 +174,7 @@ public final class ConfirmationSet<P>
         Map<Set<P>, Optional<Integer>> seals = state().value().first();
         Map<Set<P>, Optional<Integer>> seal = Map.of(sealed, Optional.of(required));
         if (!seals.isEmpty() && !seals.equals(seal)) {
-            throw new IllegalStateException("sealed already with " + seals + ": the participants cannot be changed");
+            throw new IllegalStateException("already sealed with " + seals + ": the participants cannot be changed");
         }
         return commit(new LatticeValue<>(new Both<>(seal, Set.of()), lattice));
     }

@@ -153,7 +153,7 @@ final class HostileMessagesTest {
             Crafted.firstReplica(out);
             out.writeZigzag(-1);
         });
-        assertCorrupt("beyond all bounds", SET, out -> {
+        assertCorrupt("overflows", SET, out -> {
             out.write(0);
             out.write(0);
             out.write(2);
@@ -173,7 +173,7 @@ final class HostileMessagesTest {
                 .build();
         assertEquals(last, CODEC.decode(WireFormat.context(), CODEC.encode(WireFormat.context(), last)));
         for (long end : new long[] {Long.MAX_VALUE, Long.MAX_VALUE - 1}) {
-            assertCorrupt("beyond all bounds", WireFormat.context(), out -> {
+            assertCorrupt("overflows", WireFormat.context(), out -> {
                 out.write(1);
                 Crafted.firstReplica(out);
                 out.write(2);
@@ -183,7 +183,7 @@ final class HostileMessagesTest {
                 out.write(0);
             });
         }
-        assertCorrupt("beyond all bounds", WireFormat.context(), out -> {
+        assertCorrupt("overflows", WireFormat.context(), out -> {
             out.write(1);
             Crafted.firstReplica(out);
             out.write(1);

@@ -61,7 +61,8 @@ class BoundedCounterTest {
         exchange();
         InsufficientRightsException refusal =
                 assertThrows(InsufficientRightsException.class, () -> dublin.decrement(3));
-        assertTrue(refusal.getMessage().contains("ask " + MADRID), refusal::getMessage);
+        assertTrue(
+                refusal.getMessage().contains("requestRights, or by a transfer from " + MADRID), refusal::getMessage);
         assertEquals(12, dublin.value());
         assertEquals(Map.of(DUBLIN, big(2), MADRID, big(10)), dublin.rights());
         assertEquals(Optional.of(MADRID), dublin.richest());

@@ -105,7 +105,6 @@ class DotRunsTest {
         assertEquals(
                 List.of(DotSet.of(A, Long.MAX_VALUE - 2), DotSet.of(A, Long.MAX_VALUE - 1)),
                 column(2, out -> run(out, 2, A, Long.MAX_VALUE - 2)).read());
-        column(2, out -> run(out, 2, A, Long.MAX_VALUE - 1))
-                .assertRefused(CorruptDataException.class, "beyond all bounds");
+        column(2, out -> run(out, 2, A, Long.MAX_VALUE - 1)).assertRefused(CorruptDataException.class, "overflows");
     }
 }

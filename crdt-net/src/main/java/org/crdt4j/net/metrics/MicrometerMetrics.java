@@ -52,7 +52,7 @@ public final class MicrometerMetrics implements CrdtMetrics, AutoCloseable {
                 "replica", node.replica().name(), "id", node.replica().id().toString());
         if (registry.find("crdt4j.replica.objects").tags(common).meter() != null) {
             throw new IllegalStateException("the meters of " + node.replica().name()
-                    + " are in this registry already; close what bound them first");
+                    + " are already in this registry; close the earlier binding first");
         }
         MicrometerMetrics metrics = new MicrometerMetrics(registry, common);
         CrdtMetrics.bind(node, metrics);

@@ -79,7 +79,7 @@ final class ClusterLog implements NodeListener {
             toldAlone = true;
             logger.log(
                     Level.WARNING,
-                    "{0}: without any peer for {1} s; no answer from {2}: {3}",
+                    "{0}: no peer for {1} s; no answer from {2}: {3}",
                     name,
                     TimeUnit.NANOSECONDS.toSeconds(now.getAsLong() - aloneSince),
                     seed,

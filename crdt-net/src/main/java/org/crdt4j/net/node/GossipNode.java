@@ -404,7 +404,7 @@ public final class GossipNode implements AutoCloseable {
                 throw new IllegalStateException("choose one of tls(), secret() and insecure()");
             }
             if (transport != null && (insecure || tls != null)) {
-                throw new IllegalStateException("a transport of your own decides about encryption itself; leave out "
+                throw new IllegalStateException("a custom transport handles its own encryption; leave out "
                         + (insecure ? "insecure()" : "tls()"));
             }
             if (secrets != null) {

@@ -76,7 +76,7 @@ final class NodeLog implements NodeListener {
                 LOGGER.log(
                         Level.WARNING,
                         "{0}: the clocks of this node and of {1} differ by too much, or it forwarded changes that"
-                                + " another node made: {2}. Such changes are refused until their time has come; all others"
+                                + " another node made: {2}. Such changes are refused until the local clock reaches their time; all others"
                                 + " are accepted",
                         name,
                         peer,
@@ -159,7 +159,7 @@ final class NodeLog implements NodeListener {
             LOGGER.log(
                     Level.ERROR,
                     "{0}: replica {1} has seen the same events and has different content in {2}; nothing is lost, but"
-                            + " look for an identity that was used twice: NodeListener.diverged has what both hold",
+                            + " look for an identity that was used twice: NodeListener.diverged reports both contents",
                     name,
                     divergence.peer(),
                     names);

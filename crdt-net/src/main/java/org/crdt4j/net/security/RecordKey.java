@@ -49,7 +49,7 @@ final class RecordKey {
         try {
             cipher = Cipher.getInstance("AES/GCM/NoPadding");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM, but this one does not", e);
+            throw new IllegalStateException("this JDK does not provide AES-GCM", e);
         }
     }
 

@@ -222,7 +222,7 @@ public final class SecretHandshake {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256, but this one does not", e);
+            throw new IllegalStateException("this JDK does not provide SHA-256", e);
         }
     }
 

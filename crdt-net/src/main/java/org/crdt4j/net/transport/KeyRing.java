@@ -47,7 +47,7 @@ public final class KeyRing {
     public synchronized void add(byte[] secret) {
         if (secret.length < SHORTEST) {
             throw new IllegalArgumentException(
-                    "a secret of " + secret.length + " bytes can be guessed; use 32 random ones");
+                    "a secret of " + secret.length + " bytes can be guessed; use 32 random bytes");
         }
         if (indexOf(secret) >= 0) {
             return;
@@ -68,7 +68,7 @@ public final class KeyRing {
     public synchronized void remove(byte[] secret) {
         int index = indexOf(secret);
         if (index >= 0 && secrets.size() == 1) {
-            throw new IllegalStateException("the last secret must stay; add another one before");
+            throw new IllegalStateException("the last secret cannot be removed; add another one first");
         }
         if (index >= 0) {
             secrets.remove(index);

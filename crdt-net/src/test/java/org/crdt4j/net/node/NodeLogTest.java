@@ -145,7 +145,7 @@ final class NodeLogTest {
         log.linked(ReplicaId.of(2), "asia");
         assertEquals(
                 List.of(
-                        "WARNING shop: without any peer for 10 s; no answer from 10.0.0.1:7400: Connection refused",
+                        "WARNING shop: no peer for 10 s; no answer from 10.0.0.1:7400: Connection refused",
                         "INFO shop: linked with a first peer, us"),
                 lines);
     }
