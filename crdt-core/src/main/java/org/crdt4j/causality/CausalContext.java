@@ -176,8 +176,15 @@ public final class CausalContext implements DotCover {
         if (isEmpty()) {
             return other;
         }
+        if (isOneDot() && other.isOneDot() && !equals(other)) { // a write and the one that it replaces
+            return of(origins[0], numbers[0][0], other.origins[0], other.numbers[0][0]);
+        }
         MutableCausalContext joined = new MutableCausalContext(this);
         return joined.addAll(other) ? joined.snapshot() : this;
+    }
+
+    private boolean isOneDot() {
+        return origins.length == 1 && numbers[0].length == 2 && numbers[0][0] == numbers[0][1];
     }
 
     /**
@@ -248,6 +255,26 @@ public final class CausalContext implements DotCover {
      */
     public List<ReplicaId> origins() {
         return List.of(origins);
+    }
+
+    /**
+     * Counts the replicas that have a dot here.
+     *
+     * @return the size of {@link #origins}
+     */
+    public int originCount() {
+        return origins.length;
+    }
+
+    /**
+     * Counts the runs of consecutive dots of a replica.
+     *
+     * @param origin the replica
+     * @return how many of its intervals {@link #forEachInterval} visits
+     */
+    public int intervalCount(ReplicaId origin) {
+        int index = BinarySearch.indexOf(origins, origins.length, origin);
+        return index < 0 ? 0 : numbers[index].length / 2;
     }
 
     /**

@@ -3,6 +3,7 @@ package org.crdt4j.counter;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -160,6 +161,9 @@ public final class CountStore implements DotStore<CountStore> {
      * @return everything that was counted and not reset
      */
     public BigInteger sum() {
+        if (entries.size() == 1 && entries.get(0).resetTotal == 0) {
+            return BigInteger.valueOf(entries.get(0).total);
+        }
         BigInteger sum = BigInteger.ZERO;
         for (Entry entry : entries) {
             sum = sum.add(BigInteger.valueOf(entry.total)).subtract(BigInteger.valueOf(entry.resetTotal));
@@ -262,7 +266,8 @@ public final class CountStore implements DotStore<CountStore> {
         if (this == other) {
             return this;
         }
-        List<Entry> joined = new ArrayList<>(entries.size() + 1);
+        Entry[] joined = new Entry[entries.size() + other.entries.size()];
+        int size = 0;
         boolean changed = false;
         int at = 0;
         int theirs = 0;
@@ -272,7 +277,7 @@ public final class CountStore implements DotStore<CountStore> {
             int order = mine == null ? 1 : their == null ? -1 : mine.origin.compareTo(their.origin);
             Entry kept = join(order > 0 ? null : mine, order < 0 ? null : their, scope);
             if (kept != null) {
-                joined.add(kept);
+                joined[size++] = kept;
             }
             changed |= !Objects.equals(kept, order > 0 ? null : mine);
             at += order <= 0 ? 1 : 0;
@@ -282,7 +287,17 @@ public final class CountStore implements DotStore<CountStore> {
             return this;
         }
         scope.markChanged();
-        return joined.isEmpty() ? EMPTY : new CountStore(List.copyOf(joined));
+        return of(joined, size);
+    }
+
+    /* most counters have one or two entries, whose lists need no array */
+    private static CountStore of(Entry[] entries, int size) {
+        return switch (size) {
+            case 0 -> EMPTY;
+            case 1 -> of(entries[0]);
+            case 2 -> new CountStore(List.of(entries[0], entries[1]));
+            default -> new CountStore(List.of(size == entries.length ? entries : Arrays.copyOf(entries, size)));
+        };
     }
 
     /* returns the joined entry of one replica, null if it is removed; at least one side has an entry */
@@ -414,16 +429,14 @@ public final class CountStore implements DotStore<CountStore> {
 
             @Override
             public CountStore read(WireInput in) {
-                List<Entry> entries = new ArrayList<>();
-                for (int left = in.readSize(); left > 0; left--) {
-                    Entry entry = in.readDot((origin, event) -> readEntry(origin, event, in));
-                    if (!entries.isEmpty()
-                            && entries.get(entries.size() - 1).origin.compareTo(entry.origin) >= 0) {
+                Entry[] entries = new Entry[in.readSize()];
+                for (int index = 0; index < entries.length; index++) {
+                    entries[index] = in.readDot((origin, event) -> readEntry(origin, event, in));
+                    if (index > 0 && entries[index - 1].origin.compareTo(entries[index].origin) >= 0) {
                         throw WireInput.corrupt("replicas of a counter that are not ascending");
                     }
-                    entries.add(entry);
                 }
-                return entries.isEmpty() ? EMPTY : new CountStore(List.copyOf(entries));
+                return of(entries, entries.length);
             }
         };
     }

@@ -99,7 +99,8 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
         CountStore before = store();
         CountStore.Entry entry = before.step(replicaContext(), amount);
         CountStore after = before.with(entry);
-        Causal<CountStore> delta = commit(after, CountStore.of(entry), entry.context());
+        Causal<CountStore> delta =
+                commit(after, after.entries().size() == 1 ? after : CountStore.of(entry), entry.context());
         if (isObserved()) {
             report(change(before, after));
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import java.util.Arrays;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 
@@ -10,62 +9,54 @@ import org.crdt4j.causality.ReplicaId;
  */
 final class ContextFormat implements WireFormat<CausalContext> {
 
+    static final ContextFormat INSTANCE = new ContextFormat();
+
+    private ContextFormat() {}
+
     @Override
     public void write(CausalContext context, WireOutput out) {
-        Intervals intervals = new Intervals();
-        context.forEachInterval(intervals);
-        out.writeSize(context.origins().size());
-        for (int start = 0; start < intervals.size; ) {
-            start = writeReplica(intervals, start, out);
+        out.writeSize(context.originCount());
+        if (!context.isEmpty()) {
+            context.forEachInterval(new Writer(context, out));
         }
     }
 
     /* Two intervals never touch, so the next one starts at least 2 after the end of the previous one, and the first at 1 or later. */
-    private static int writeReplica(Intervals intervals, int start, WireOutput out) {
-        ReplicaId origin = intervals.origins[start];
-        int end = start + 1;
-        while (end < intervals.size && intervals.origins[end].equals(origin)) {
-            end++;
+    private static final class Writer implements CausalContext.IntervalConsumer {
+        private final CausalContext context;
+        private final WireOutput out;
+        private int left;
+        private long least;
+
+        Writer(CausalContext context, WireOutput out) {
+            this.context = context;
+            this.out = out;
         }
-        out.writeReplica(origin);
-        out.writeSize(end - start);
-        long least = 1;
-        for (int index = start; index < end; index++) {
-            long high = intervals.ends[2 * index + 1];
-            out.writeCount(intervals.ends[2 * index] - least);
-            out.writeCount(high - intervals.ends[2 * index]);
-            least = high + 2;
-        }
-        return end;
-    }
-
-    /** The intervals of a context in parallel arrays. */
-    private static final class Intervals implements CausalContext.IntervalConsumer {
-
-        private static final int FEW = 4;
-
-        private ReplicaId[] origins = new ReplicaId[FEW];
-        private long[] ends = new long[2 * FEW];
-        private int size;
 
         @Override
         public void accept(ReplicaId origin, long low, long high) {
-            if (size == origins.length) {
-                origins = Arrays.copyOf(origins, 2 * size);
-                ends = Arrays.copyOf(ends, 4 * size);
+            if (left == 0) {
+                left = context.intervalCount(origin);
+                least = 1;
+                out.writeReplica(origin);
+                out.writeSize(left);
             }
-            origins[size] = origin;
-            ends[2 * size] = low;
-            ends[2 * size + 1] = high;
-            size++;
+            out.writeCount(low - least);
+            out.writeCount(high - low);
+            least = high + 2;
+            left--;
         }
     }
 
     @Override
     public CausalContext read(WireInput in) {
+        int size = in.readSize();
+        if (size == 0) {
+            return CausalContext.empty();
+        }
         CausalContext.Builder context = new CausalContext.Builder();
         ReplicaId before = null;
-        for (int origins = in.readSize(); origins > 0; origins--) {
+        for (int origins = size; origins > 0; origins--) {
             ReplicaId origin = in.readReplica();
             if (before != null && before.compareTo(origin) >= 0) {
                 throw WireInput.corrupt("replicas of a context that are not ascending");

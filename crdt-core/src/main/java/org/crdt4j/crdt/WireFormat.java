@@ -187,8 +187,12 @@ public interface WireFormat<T> {
 
             @Override
             public VersionVector read(WireInput in) {
+                int size = in.readSize();
+                if (size == 0) {
+                    return VersionVector.empty();
+                }
                 Map<ReplicaId, Long> entries = new HashMap<>();
-                for (int left = in.readSize(); left > 0; left--) {
+                for (int left = size; left > 0; left--) {
                     ReplicaId origin = in.readReplica();
                     if (entries.put(origin, in.readPositive()) != null) {
                         throw WireInput.corrupt("a version vector with " + origin + " twice");
@@ -205,7 +209,7 @@ public interface WireFormat<T> {
      * @return the format
      */
     static WireFormat<CausalContext> context() {
-        return new ContextFormat();
+        return ContextFormat.INSTANCE;
     }
 
     /**

@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,6 +39,9 @@ final class CallbackQueue {
 
     /* Which thread makes the calls, until it gives that up. Read without a lock, since no other thread can find itself here. */
     private @Nullable Thread calling;
+
+    /** A list of this queue, so that a change that concerns no other one allocates none. */
+    final List<CallbackQueue> alone = List.of(this);
 
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final BooleanSupplier isKept;

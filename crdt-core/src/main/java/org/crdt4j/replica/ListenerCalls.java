@@ -37,7 +37,7 @@ public final class ListenerCalls {
     private final AtomicReference<@Nullable Consumer<Runnable>> network = new AtomicReference<>();
 
     /* each push sink has one of its own, so that a slow one does not hold up the others; then that of all listeners */
-    private final List<CallbackQueue> outboxes = new CopyOnWriteArrayList<>();
+    private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
     private volatile @Nullable CallbackQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
@@ -75,7 +75,7 @@ public final class ListenerCalls {
      * @return the calls that wait now
      */
     public int waiting() {
-        return outboxes.stream().mapToInt(CallbackQueue::size).sum();
+        return queues.stream().mapToInt(CallbackQueue::size).sum();
     }
 
     /**
@@ -106,7 +106,7 @@ public final class ListenerCalls {
      */
     public boolean awaitPushes(Duration timeout) throws InterruptedException {
         long end = ticker.getAsLong() + TimeUnit.NANOSECONDS.convert(timeout);
-        for (CallbackQueue callbacks : outboxes) {
+        for (CallbackQueue callbacks : queues) {
             if (callbacks != ofListeners && !callbacks.awaitCalls(Math.max(1, end - ticker.getAsLong()))) {
                 return false;
             }
@@ -127,26 +127,31 @@ public final class ListenerCalls {
     CallbackQueue forListeners(CallbackQueue.Merged rest) {
         CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForListeners(), rest);
         ofListeners = callbacks;
-        outboxes.add(callbacks);
+        queues.add(callbacks);
         return callbacks;
     }
 
     CallbackQueue forSink() {
         CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForSinks(), CallbackQueue.Merged.NOTHING);
-        outboxes.add(0, callbacks);
+        queues.add(0, callbacks);
         return callbacks;
     }
 
     void remove(CallbackQueue callbacks) {
-        outboxes.remove(callbacks);
+        queues.remove(callbacks);
     }
 
     /** Those to which something was added since this was asked last. Callers hold the replica's lock. */
     List<CallbackQueue> news() {
         List<CallbackQueue> news = List.of();
-        for (CallbackQueue callbacks : outboxes) {
-            if (callbacks.takeNews()) {
-                news = news.isEmpty() ? new ArrayList<>() : news;
+        for (CallbackQueue callbacks : queues) {
+            if (!callbacks.takeNews()) {
+                continue;
+            }
+            if (news.isEmpty()) {
+                news = callbacks.alone;
+            } else {
+                news = new ArrayList<>(news);
                 news.add(callbacks);
             }
         }

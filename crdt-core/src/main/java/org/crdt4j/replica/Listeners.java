@@ -109,7 +109,11 @@ final class Listeners {
 
     private List<Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
         List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(audienceOf(entry));
-        prefixed.stream().filter(each -> each.hears(entry.name())).forEach(each -> recipients.add(each.listener));
+        for (Prefixed each : prefixed) {
+            if (each.hears(entry.name())) {
+                recipients.add(each.listener);
+            }
+        }
         return recipients;
     }
 
@@ -228,8 +232,10 @@ final class Listeners {
 
     /** Announces what has changed, now that it is in place. */
     void flush() {
-        pending.forEach(Runnable::run);
-        pending.clear();
+        if (!pending.isEmpty()) {
+            pending.forEach(Runnable::run);
+            pending.clear();
+        }
     }
 
     /** Has code of the application called, later and without the lock. */

@@ -69,7 +69,9 @@ final class ReplicaLock {
                 }
             }
         } finally {
-            told.forEach(callbacks -> callbacks.deliver(fromPeer));
+            for (int index = 0; index < told.size(); index++) {
+                told.get(index).deliver(fromPeer);
+            }
         }
         journal.force();
         journal.work(!fromPeer);

@@ -162,7 +162,7 @@ final class RetirementCoordinator {
      * before is what that one has made, which nobody else knows for sure. */
     private void goOnIfRetired() {
         ReplicaId before = state.id();
-        if (state.retirements().isCovered(before, state.version())) {
+        if (state.retirements().contains(before) && state.retirements().isCovered(before, state.version())) {
             become(nextIncarnation());
             retireOne(before);
         }

@@ -278,6 +278,9 @@ public final class Succession {
             return;
         }
         List<Turn> turns = turns();
+        if (turns.isEmpty()) {
+            return;
+        }
         turns.stream().filter(turn -> isFree(turn, turns)).findFirst().ifPresent(turn -> {
             name = state.id();
             unused.add(name);

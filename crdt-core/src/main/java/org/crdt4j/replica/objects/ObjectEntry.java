@@ -45,6 +45,9 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     private int foundIn;
     private boolean isCounted = true;
 
+    /* whether the replica holds this entry under its name; saves looking that up at each change */
+    boolean isIndexed;
+
     ObjectEntry(String name, CrdtType<T, D, C> type, T crdt, ReplicaContext context) {
         this.name = name;
         this.type = type;

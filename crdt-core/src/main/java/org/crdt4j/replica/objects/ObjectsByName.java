@@ -24,13 +24,20 @@ public final class ObjectsByName {
 
     /** Adds an object, or puts it in the place of another one of its name. */
     void put(ObjectEntry<?, ?, ?> entry) {
-        byName.put(entry.name(), entry);
+        unindex(byName.put(entry.name(), entry));
+        entry.isIndexed = true;
         sorted.put(entry.name(), entry);
     }
 
     void remove(ObjectEntry<?, ?, ?> entry) {
-        byName.remove(entry.name());
+        unindex(byName.remove(entry.name()));
         sorted.remove(entry.name());
+    }
+
+    private static void unindex(@Nullable ObjectEntry<?, ?, ?> entry) {
+        if (entry != null) {
+            entry.isIndexed = false;
+        }
     }
 
     /** All objects, sorted by name. */

@@ -32,6 +32,7 @@ public final class Received implements DotCover {
 
     /* whose entries were raised since the short version was made */
     private final Set<ReplicaId> raised = new HashSet<>();
+    private @Nullable ReplicaId raisedLast;
     private int shortenedBy;
 
     /* whether the short version stays right if events are added: everything that it leaves out follows from the rest */
@@ -90,7 +91,10 @@ public final class Received implements DotCover {
 
     private void noteRaised(ReplicaId origin) {
         version = null;
-        raised.add(origin);
+        if (!origin.equals(raisedLast)) {
+            raised.add(origin);
+            raisedLast = origin;
+        }
         if (events.max(origin) > events.contiguous(origin)) {
             gaps.add(origin);
         } else if (!gaps.isEmpty()) {
@@ -141,6 +145,7 @@ public final class Received implements DotCover {
             isSteady = shortVersion != whole && retirements.areCovered(whole);
         }
         raised.clear();
+        raisedLast = null;
         return shortVersion;
     }
 }

@@ -3,10 +3,8 @@ package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -18,34 +16,26 @@ public final class ReplicaCounters {
     /** A part of a message that was not taken. */
     public record RefusedPart(String object, CrdtException reason) {}
 
-    /* each a single number that is counted up in place */
-    private final Map<Metric, long[]> counts = new EnumMap<>(Metric.class);
+    /* by the ordinal of the metric */
+    private final long[] counts = new long[Metric.values().length];
     private final Map<String, Long> refused = new TreeMap<>();
     private final List<RefusedPart> refusedParts = new ArrayList<>();
 
     /* only the last one, so that invented replicas cannot fill the memory */
     private volatile VersionVector peerVersion = VersionVector.empty();
 
-    public ReplicaCounters() {
-        for (Metric what : Metric.values()) {
-            counts.put(what, new long[1]);
-        }
-    }
-
-    private long[] of(Metric what) {
-        return Objects.requireNonNull(counts.get(what));
-    }
-
     public void add(Metric what) {
-        of(what)[0]++;
+        add(what, 1);
     }
 
+    @SuppressWarnings("EnumOrdinal") // never stored or sent
     public void add(Metric what, long count) {
-        of(what)[0] += count;
+        counts[what.ordinal()] += count;
     }
 
+    @SuppressWarnings("EnumOrdinal")
     public long get(Metric what) {
-        return of(what)[0];
+        return counts[what.ordinal()];
     }
 
     /** Counts a message that was refused. */

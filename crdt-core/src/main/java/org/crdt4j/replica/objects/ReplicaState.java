@@ -240,7 +240,7 @@ public final class ReplicaState {
     }
 
     public boolean contains(ObjectEntry<?, ?, ?> entry) {
-        return objects.get(entry.name()) == entry;
+        return entry.isIndexed;
     }
 
     /** Whether some events are reflected on an object. */
@@ -275,7 +275,7 @@ public final class ReplicaState {
     /** Closes an object to readers, and takes it in if it is new. */
     public void add(ObjectEntry<?, ?, ?> entry) {
         visibility.close(entry);
-        if (objects.get(entry.name()) == null) {
+        if (!entry.isIndexed && objects.get(entry.name()) == null) {
             takeIn(entry);
         }
     }

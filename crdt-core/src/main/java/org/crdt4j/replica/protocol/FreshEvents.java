@@ -115,14 +115,13 @@ public final class FreshEvents {
         if (origin.equals(state.id())) {
             checkOwn.accept(last);
         }
-        List<Message.Part> news = news(push);
-        if (news.isEmpty()) {
+        List<Part> decoded = decodeNew(push, state.clock().latestAcceptable());
+        if (decoded.isEmpty()) {
             if (state.received().addInterval(origin, push.first(), last)) {
                 keep.accept(push);
             }
             return Response.NOTHING;
         }
-        List<Part> decoded = decode(news, push, state.clock().latestAcceptable());
         for (Part part : decoded) {
             checkOwn.accept(part.context.max(state.id()));
         }
@@ -161,9 +160,8 @@ public final class FreshEvents {
         if (own && push.first() != state.lastEvent() + 1) {
             throw WireInput.corrupt("own event " + push.first() + " after " + state.lastEvent());
         }
-        List<Message.Part> news = news(push);
         /* while an object could not be read, events were kept before those on which they build */
-        List<Part> parts = decode(news, push, HybridTimestamp.MAX).stream()
+        List<Part> parts = decodeNew(push, HybridTimestamp.MAX).stream()
                 .map(part ->
                         comesEarly(part, origin) ? new Kept(part.entry, part.message, part.context, early()) : part)
                 .toList();
@@ -177,19 +175,6 @@ public final class FreshEvents {
         return new IncompatibleTypeException("an event has not come on which others build");
     }
 
-    /* Nearly always all of it: without a copy then, as every change of a peer comes by here. */
-    private List<Message.Part> news(Message.Fresh event) {
-        List<Message.Part> parts = event.parts();
-        for (Message.Part part : parts) {
-            if (isReflected(part, event.origin())) {
-                return parts.stream()
-                        .filter(each -> !isReflected(each, event.origin()))
-                        .toList();
-            }
-        }
-        return parts;
-    }
-
     private List<Part> ready(List<Part> parts, ReplicaId origin) {
         for (Part part : parts) {
             if (comesEarly(part, origin)) {
@@ -199,14 +184,15 @@ public final class FreshEvents {
         return parts;
     }
 
-    private boolean isReflected(Message.Part part, ReplicaId origin) {
-        return part.last() <= known(state.find(part.row().name()).orElse(null), origin);
-    }
-
-    private List<Part> decode(List<Message.Part> parts, Message.Fresh event, HybridTimestamp notAfter) {
+    /* the parts that are not reflected on their objects yet */
+    private List<Part> decodeNew(Message.Fresh event, HybridTimestamp notAfter) {
+        List<Message.Part> parts = event.parts();
         List<Part> decoded = new ArrayList<>(parts.size());
         for (Message.Part part : parts) {
-            decoded.add(decode(unreadable.entryOf(part.row()), part, event, notAfter));
+            ObjectEntry<?, ?, ?> present = state.find(part.row().name()).orElse(null);
+            if (part.last() > known(present, event.origin())) {
+                decoded.add(decode(unreadable.entryOf(part.row(), present), part, event, notAfter));
+            }
         }
         return decoded;
     }
@@ -238,6 +224,9 @@ public final class FreshEvents {
     private boolean comesEarly(Part part, ReplicaId origin) {
         if (state.rules().isHole(part.message.previous(), known(part.entry, origin))) {
             return true;
+        }
+        if (part.context.isOnlyOf(origin)) {
+            return false;
         }
         for (ReplicaId seen : part.context.origins()) {
             if (!seen.equals(origin) && state.rules().isHole(part.context.max(seen), known(part.entry, seen))) {

@@ -68,7 +68,11 @@ public final class UnreadableObjects {
 
     /** The object that a row is about, which may be new and is then not yet part of the replica. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
-        ObjectEntry<?, ?, ?> present = state.find(row.name()).orElse(null);
+        return entryOf(row, state.find(row.name()).orElse(null));
+    }
+
+    /** The same, for a caller that has already looked up the name. */
+    ObjectEntry<?, ?, ?> entryOf(Message.Row row, @Nullable ObjectEntry<?, ?, ?> present) {
         if (present != null) {
             if (!present.type().name().equals(row.type())) {
                 throw row.incompatible(present.type());
