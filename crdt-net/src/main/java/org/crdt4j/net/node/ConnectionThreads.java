@@ -20,6 +20,7 @@ import org.crdt4j.net.transport.AuthenticationException;
 import org.crdt4j.net.transport.Credentials;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /** A connection with its two threads, the reader and the writer. */
@@ -34,7 +35,8 @@ final class ConnectionThreads {
     private final byte[] pending = new byte[WRITE_BUFFER];
     private int pendingBytes;
 
-    /* Whole messages that arrived together, to be processed by the replica at once. */
+    /* Frames of data that arrived together, and the whole messages among them: the engine and the replica each take them in one step. */
+    private final List<Data> frames = new ArrayList<>();
     private final List<Data> arrived = new ArrayList<>();
     private volatile @Nullable Thread writer;
     private volatile boolean awake;
@@ -115,7 +117,7 @@ final class ConnectionThreads {
             try {
                 takeAll(decoder);
             } finally {
-                useArrived();
+                useFrames();
             }
         } catch (RefusedException e) {
             assembler.release();
@@ -130,16 +132,19 @@ final class ConnectionThreads {
     }
 
     private void takeAll(FrameDecoder decoder) throws RefusedException {
-        LinkMessage message = decoder.next();
-        while (message != null) {
-            if (!(message instanceof Data)) {
-                useArrived(); // the last message of a peer may announce that it leaves
+        for (LinkMessage message = decoder.next(); message != null; message = decoder.next()) {
+            if (message instanceof Data data) {
+                frames.add(data);
+                continue;
             }
+            useFrames(); // the last message of a peer may announce that it leaves
             take(message);
             if (link.established) {
                 decoder.limit(Frame.LIMIT);
             }
-            message = driver.isEnding(link) ? null : decoder.next();
+            if (driver.isEnding(link)) {
+                return;
+            }
         }
     }
 
@@ -155,19 +160,45 @@ final class ConnectionThreads {
     }
 
     private void take(LinkMessage message) throws RefusedException {
-        if (isOfOtherCluster(message)) {
+        if (!isOfOtherCluster(message)) {
+            driver.stepFor((engine, now) -> engine.received(link, message, now));
+        }
+    }
+
+    private void useFrames() throws RefusedException {
+        if (frames.isEmpty()) {
             return;
         }
-        Data frame = driver.received(link, message);
-        Data data = frame == null ? null : assembler.add(frame);
-        if (data != null) {
-            driver.counters().messagesIn.increment();
-            arrived.add(data);
-            if (data != frame) { // assembled from fragments, which count against the budget until the message is
-                // processed
-                useArrived();
-                assembler.release();
+        try {
+            for (Data frame : driver.stepFor(this::accepted)) {
+                assemble(frame);
             }
+        } finally {
+            frames.clear();
+            useArrived();
+        }
+    }
+
+    private List<Data> accepted(Engine engine, long now) throws RefusedException {
+        List<Data> accepted = new ArrayList<>(frames.size());
+        for (Data frame : frames) {
+            if (engine.received(link, frame, now) != null) {
+                accepted.add(frame);
+            }
+        }
+        return accepted;
+    }
+
+    private void assemble(Data frame) throws RefusedException {
+        Data data = assembler.add(frame);
+        if (data == null) {
+            return;
+        }
+        driver.counters().messagesIn.increment();
+        arrived.add(data);
+        if (data != frame) { // its fragments count against the budget until it is processed
+            useArrived();
+            assembler.release();
         }
     }
 
@@ -185,13 +216,16 @@ final class ConnectionThreads {
         try {
             List<Reaction> reactions = driver.participant()
                     .receiveAll(messages.stream().map(Data::body).toList());
-            for (int index = 0; index < reactions.size(); index++) {
-                Data data = messages.get(index);
-                Reaction reaction = reactions.get(index);
-                reaction.refusals()
-                        .forEach(refusal -> driver.log().refusedData(link, refusal.object(), refusal.reason()));
-                driver.step((engine, now) -> engine.reacted(link, data, reaction, now));
+            for (Reaction reaction : reactions) {
+                for (Refusal refusal : reaction.refusals()) {
+                    driver.log().refusedData(link, refusal.object(), refusal.reason());
+                }
             }
+            driver.step((engine, now) -> {
+                for (int index = 0; index < reactions.size(); index++) {
+                    engine.reacted(link, messages.get(index), reactions.get(index), now);
+                }
+            });
             return reactions.size();
         } catch (CorruptDataException e) {
             throw new RefusedException(RejectReason.CORRUPT_DATA, String.valueOf(e.getMessage()));
@@ -218,10 +252,11 @@ final class ConnectionThreads {
             boolean more = true;
             while (more && !closed) {
                 awake = false;
-                Outgoing next = driver.poll(link);
-                if (next != null) {
+                List<Outgoing> batch = driver.stepFor((engine, now) -> poll(engine));
+                for (Outgoing next : batch) {
                     more = write(next);
-                } else {
+                }
+                if (batch.isEmpty()) {
                     flush();
                     rest();
                 }
@@ -233,6 +268,23 @@ final class ConnectionThreads {
             driver.log().defect("writing " + link, e);
             close();
         }
+    }
+
+    /* As many pushes as fit into the buffer. Any other item ends the batch, since the engine has to know its outcome first. */
+    private List<Outgoing> poll(Engine engine) {
+        List<Outgoing> batch = new ArrayList<>();
+        int bytes = pendingBytes;
+        for (Outgoing next = engine.poll(link); next != null; next = engine.poll(link)) {
+            batch.add(next);
+            if (!(next instanceof Outgoing.Ready ready && ready.message() instanceof Data push)) {
+                break;
+            }
+            bytes += Frame.HEADER + push.body().length;
+            if (bytes >= WRITE_BUFFER) {
+                break;
+            }
+        }
+        return batch;
     }
 
     private void rest() {
@@ -332,8 +384,10 @@ final class ConnectionThreads {
 
     /** Notifies the writer that there may be something to write. */
     void wake() {
-        awake = true;
-        LockSupport.unpark(writer);
+        if (!awake) {
+            awake = true;
+            LockSupport.unpark(writer);
+        }
     }
 
     /** Closes the connection and reports that it is closed. */
@@ -349,6 +403,6 @@ final class ConnectionThreads {
         } catch (IOException e) {
             driver.log().broken(link, e);
         }
-        wake();
+        LockSupport.unpark(writer);
     }
 }

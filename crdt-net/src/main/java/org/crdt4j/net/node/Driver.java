@@ -17,9 +17,6 @@ import java.util.function.Consumer;
 import org.crdt4j.net.message.Budget;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
-import org.crdt4j.net.message.LinkMessage;
-import org.crdt4j.net.message.LinkMessage.Data;
-import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Subscription;
@@ -352,16 +349,6 @@ final class Driver {
         }
         actions.forEach(this::perform);
         return result;
-    }
-
-    @Nullable
-    Data received(Link link, LinkMessage message) throws RefusedException {
-        return stepFor((engine, now) -> engine.received(link, message, now));
-    }
-
-    @Nullable
-    Outgoing poll(Link link) {
-        return stepFor((engine, now) -> engine.poll(link));
     }
 
     boolean isEnding(Link link) {
