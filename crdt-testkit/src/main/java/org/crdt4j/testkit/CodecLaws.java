@@ -29,20 +29,20 @@ public final class CodecLaws<T extends Crdt<D, C>, D extends Delta<D>, C, O> imp
     public void ended(Simulation<T, D, C, O> run) {
         Codec codec = run.subject().codec();
         CrdtType<T, D, C> type = run.subject().type();
-        List<D> packets = run.packets();
-        for (int index = 0; index < packets.size(); index++) {
-            D packet = packets.get(index);
-            byte[] bytes = codec.encode(type, packet);
+        List<D> parcels = run.parcels();
+        for (int index = 0; index < parcels.size(); index++) {
+            D parcel = parcels.get(index);
+            byte[] bytes = codec.encode(type, parcel);
             D decoded = codec.decode(type, bytes);
-            if (!decoded.equals(packet)) {
-                throw new LawViolation(NAME, "decoding restores the encoded delta", packet, decoded);
+            if (!decoded.equals(parcel)) {
+                throw new LawViolation(NAME, "decoding restores the encoded delta", parcel, decoded);
             }
             same("a decoded delta has the same encoding", bytes, codec.encode(type, decoded));
-            D next = packets.get((index + 1) % packets.size());
+            D next = parcels.get((index + 1) % parcels.size());
             same(
-                    "equal deltas have equal encodings: " + packet + " and " + next + ", joined in either order",
-                    codec.encode(type, packet.join(next)),
-                    codec.encode(type, next.join(packet)));
+                    "equal deltas have equal encodings: " + parcel + " and " + next + ", joined in either order",
+                    codec.encode(type, parcel.join(next)),
+                    codec.encode(type, next.join(parcel)));
         }
         byte[] first = codec.encode(type, run.members().get(0).object().state());
         for (Member<T, D, C> member : run.members()) {

@@ -50,7 +50,7 @@ public final class DeltaLaws<T extends Crdt<D, C>, D extends Delta<D>, C, O> imp
                     "replicas are equal after a full exchange",
                     first,
                     member.object().state());
-            for (D delta : run.packets()) {
+            for (D delta : run.parcels()) {
                 if (member.object().join(delta)) {
                     throw new LawViolation(NAME, "joining a delta again returns false: " + delta, false, true);
                 }

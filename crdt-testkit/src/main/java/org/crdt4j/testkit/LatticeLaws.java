@@ -37,7 +37,7 @@ public final class LatticeLaws<T extends Crdt<D, C>, D extends Delta<D>, C, O> i
 
     @Override
     public void ended(Simulation<T, D, C, O> run) {
-        List<D> deltas = run.packets();
+        List<D> deltas = run.parcels();
         if (deltas.isEmpty()) {
             return;
         }

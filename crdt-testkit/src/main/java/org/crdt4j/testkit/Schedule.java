@@ -72,7 +72,7 @@ public record Schedule(long seed, int replicas, List<Step> steps) {
         private final RandomGenerator random;
         private final int replicas;
         private final int probesIn4;
-        private int packets;
+        private int parcels;
 
         Draft(RandomGenerator random, int replicas) {
             this.random = random;
@@ -90,19 +90,19 @@ public record Schedule(long seed, int replicas, List<Step> steps) {
 
         private Step step() {
             int kind = random.nextInt(100);
-            if (kind < ACT || packets == 0) {
-                return new Step.Act(packets++, replica(), random.nextLong(), probed());
+            if (kind < ACT || parcels == 0) {
+                return new Step.Act(parcels++, replica(), random.nextLong(), probed());
             }
             if (kind < DELIVER) {
                 return new Step.Deliver(someParcels(), replica(), probed());
             }
             if (kind < CAPTURE) {
-                return new Step.Capture(packets++, replica());
+                return new Step.Capture(parcels++, replica());
             }
             if (kind < EXCHANGE) {
                 int from = replica();
                 int to = (from + 1 + random.nextInt(replicas - 1)) % replicas;
-                return new Step.Exchange(packets++, from, to, probed());
+                return new Step.Exchange(parcels++, from, to, probed());
             }
             if (kind < MEET) {
                 return new Step.Meet();
@@ -124,7 +124,7 @@ public record Schedule(long seed, int replicas, List<Step> steps) {
             List<Integer> names = new ArrayList<>();
             for (int index = 0; index < count; index++) {
                 boolean recent = random.nextInt(3) > 0;
-                int name = recent ? packets - 1 - random.nextInt(Math.min(packets, 4)) : random.nextInt(packets);
+                int name = recent ? parcels - 1 - random.nextInt(Math.min(parcels, 4)) : random.nextInt(parcels);
                 names.add(name);
             }
             return names;

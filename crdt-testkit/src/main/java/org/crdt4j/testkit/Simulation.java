@@ -27,7 +27,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     private static final int RARELY = 7;
 
     /** A delta in transit, and the events that it makes visible. */
-    private record Packet<D>(
+    private record Parcel<D>(
             D delta, VisibleEvents brings, @Nullable Integer onlyFor) {}
 
     private final Subject<T, D, C, O> subject;
@@ -35,7 +35,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     private final List<? extends Law<T, D, C, O>> laws;
     private final List<Member<T, D, C>> members = new ArrayList<>();
     private final List<Event<O>> events = new ArrayList<>();
-    private final Map<Integer, Packet<D>> packets = new HashMap<>();
+    private final Map<Integer, Parcel<D>> parcels = new HashMap<>();
     private final @Nullable List<String> transcript;
     private final boolean encoding;
     private final boolean probing;
@@ -110,7 +110,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     }
 
     void forEachParcel(BiConsumer<Integer, D> action) {
-        packets.forEach((name, packet) -> action.accept(name, packet.delta()));
+        parcels.forEach((name, parcel) -> action.accept(name, parcel.delta()));
     }
 
     /**
@@ -118,8 +118,8 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      *
      * @return the deltas in the order of their creation
      */
-    public List<D> packets() {
-        return packets.entrySet().stream()
+    public List<D> parcels() {
+        return parcels.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(entry -> entry.getValue().delta())
                 .toList();
@@ -156,10 +156,10 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
             deliver(deliver);
         } else if (step instanceof Step.Capture capture) {
             Member<T, D, C> member = members.get(capture.replica());
-            note("state of " + member + " becomes parcel " + capture.packet());
-            packets.put(
-                    capture.packet(),
-                    new Packet<>(member.object().state(), member.sight().copy(), null));
+            note("state of " + member + " becomes parcel " + capture.parcel());
+            parcels.put(
+                    capture.parcel(),
+                    new Parcel<>(member.object().state(), member.sight().copy(), null));
         } else if (step instanceof Step.Exchange exchange) {
             exchange(exchange);
         } else if (step instanceof Step.Meet) {
@@ -177,7 +177,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         Member<T, D, C> member = members.get(act.replica());
         O operation = subject.draw(new SplittableRandom(act.seed()), member.object());
         D before = act.probed() ? member.object().state() : null;
-        note(member + " does " + operation + ", parcel " + act.packet());
+        note(member + " does " + operation + ", parcel " + act.parcel());
         member.takeDots();
         member.takeTime();
         D delta = subject.apply(member.object(), operation);
@@ -191,7 +191,7 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         event.past().visible().stream()
                 .filter(earlier -> subject.carries(event, events.get(earlier)))
                 .forEach(brought.visible()::set);
-        packets.put(act.packet(), new Packet<>(delta, brought, null));
+        parcels.put(act.parcel(), new Parcel<>(delta, brought, null));
         laws.forEach(law -> law.acted(this, member, before, event, delta));
     }
 
@@ -199,15 +199,15 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         Member<T, D, C> member = members.get(deliver.to());
         D joined = null;
         VisibleEvents brought = VisibleEvents.nothing();
-        for (int name : deliver.packets()) {
-            Packet<D> packet = packets.get(name);
-            if (packet != null && (packet.onlyFor() == null || packet.onlyFor() == deliver.to())) {
-                joined = joined == null ? packet.delta() : joined.join(packet.delta());
-                brought.addAll(packet.brings());
+        for (int name : deliver.parcels()) {
+            Parcel<D> parcel = parcels.get(name);
+            if (parcel != null && (parcel.onlyFor() == null || parcel.onlyFor() == deliver.to())) {
+                joined = joined == null ? parcel.delta() : joined.join(parcel.delta());
+                brought.addAll(parcel.brings());
             }
         }
         if (joined != null) {
-            note(member + " gets " + deliver.packets());
+            note(member + " gets " + deliver.parcels());
             join(member, joined, brought, deliver.probed());
         }
     }
@@ -231,10 +231,10 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         Member<T, D, C> from = members.get(exchange.from());
         Member<T, D, C> to = members.get(exchange.to());
         D delta = from.object().deltaSince(to.version());
-        Packet<D> packet = new Packet<>(delta, from.sight().copy(), exchange.to());
-        packets.put(exchange.packet(), packet);
-        note(from + " sends " + to + " what it lacks, parcel " + exchange.packet());
-        join(to, delta, packet.brings(), exchange.probed());
+        Parcel<D> parcel = new Parcel<>(delta, from.sight().copy(), exchange.to());
+        parcels.put(exchange.parcel(), parcel);
+        note(from + " sends " + to + " what it lacks, parcel " + exchange.parcel());
+        join(to, delta, parcel.brings(), exchange.probed());
         laws.forEach(law -> law.exchanged(this, from, to));
     }
 

@@ -13,51 +13,51 @@ public sealed interface Step {
     /**
      * A replica performs a local operation; its delta becomes a parcel.
      *
-     * @param packet the name of the parcel
+     * @param parcel the name of the parcel
      * @param replica the replica
      * @param seed determines the operation
      * @param probed whether the states before and after are read, which makes the object copy data that it would otherwise edit in place
      */
-    record Act(int packet, int replica, long seed, boolean probed) implements Step {}
+    record Act(int parcel, int replica, long seed, boolean probed) implements Step {}
 
     /**
      * A replica's whole state becomes a parcel.
      *
-     * @param packet the name of the parcel
+     * @param parcel the name of the parcel
      * @param replica the replica
      */
-    record Capture(int packet, int replica) implements Step {}
+    record Capture(int parcel, int replica) implements Step {}
 
     /**
      * Parcels arrive, for the first time or again, early or late; several are joined first.
      *
-     * @param packets the names of the parcels
+     * @param parcels the names of the parcels
      * @param to the receiver
      * @param probed whether the states before and after are read
      */
-    record Deliver(List<Integer> packets, int to, boolean probed) implements Step {
+    record Deliver(List<Integer> parcels, int to, boolean probed) implements Step {
 
         /**
          * Creates a step with a copy of the list.
          *
-         * @param packets the names of the parcels
+         * @param parcels the names of the parcels
          * @param to the receiver
          * @param probed whether the states before and after are read
          */
         public Deliver {
-            packets = List.copyOf(packets);
+            parcels = List.copyOf(parcels);
         }
     }
 
     /**
      * A replica sends another one everything that it lacks. The delta becomes a parcel for the same receiver.
      *
-     * @param packet the name of the parcel
+     * @param parcel the name of the parcel
      * @param from the sender
      * @param to the receiver
      * @param probed whether the states before and after are read
      */
-    record Exchange(int packet, int from, int to, boolean probed) implements Step {}
+    record Exchange(int parcel, int from, int to, boolean probed) implements Step {}
 
     /** All replicas exchange everything. */
     record Meet() implements Step {}
