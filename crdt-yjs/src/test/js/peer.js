@@ -88,6 +88,7 @@ const commands = {
   V: i => Y.encodeStateVector(docs[i]),
   S: (i, vector) => Y.encodeStateAsUpdate(docs[i], vector.length ? vector : undefined),
   T: (i, vector) => Y.encodeStateAsUpdateV2(docs[i], vector.length ? vector : undefined),
+  K: (i, version) => (version[0] === 1 ? Y.encodeSnapshot : Y.encodeSnapshotV2)(Y.snapshot(docs[i])),
   D: i => Buffer.from(describe(docs[i])),
   W: i => Buffer.from([docs[i].store.pendingStructs || docs[i].store.pendingDs ? 1 : 0])
 }

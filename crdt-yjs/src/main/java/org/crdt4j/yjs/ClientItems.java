@@ -3,6 +3,7 @@ package org.crdt4j.yjs;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -118,13 +119,37 @@ final class ClientItems {
             done = 0;
             return;
         }
-        for (Item item : came) {
-            int at = waiting.size();
-            while (at > done && Objects.requireNonNull(waiting.get(at - 1)).clock > item.clock) {
-                at--;
-            }
-            waiting.add(at, item);
+        if (came.isEmpty()) {
+            return;
         }
+        List<@Nullable Item> later = waiting.subList(firstWaitingAfter(came.get(0).clock), waiting.size());
+        List<@Nullable Item> merged = new ArrayList<>(later);
+        later.clear();
+        merged.addAll(came);
+        merged.sort(Comparator.comparingInt(item -> Objects.requireNonNull(item).clock));
+        int end = isWaiting()
+                ? Objects.requireNonNull(waiting.get(waiting.size() - 1)).end()
+                : 0;
+        for (Item item : merged) {
+            if (Objects.requireNonNull(item).end() > end) { // otherwise it is repeated
+                waiting.add(item);
+                end = item.end();
+            }
+        }
+    }
+
+    private int firstWaitingAfter(int clock) {
+        int low = done;
+        int high = waiting.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Objects.requireNonNull(waiting.get(middle)).clock <= clock) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** Returns whether nothing refers to this client. */

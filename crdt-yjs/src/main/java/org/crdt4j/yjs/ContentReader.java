@@ -17,10 +17,10 @@ final class ContentReader {
     private static final int LAST_CLOCK = Integer.MAX_VALUE - 8;
 
     /*
-     * Version 2 uses run lengths, so a few bytes could stand for millions of items. Real items take several bytes each, except in small
-     * numbers.
+     * Version 2 uses run lengths, so a few bytes could stand for millions of items. Real items take several bytes each, except for
+     * overwritten values of a map in a regular pattern. So the limit does not apply to the states of replicas, which must always open.
      */
-    private static final int ITEMS = 100_000;
+    private static final int ITEMS = 1_000_000;
     private static final int ITEMS_A_BYTE = 4;
 
     private final Store store;
@@ -29,10 +29,10 @@ final class ContentReader {
     private long itemsLeft;
     private @Nullable ClientItems lastAsked;
 
-    private ContentReader(Store store, byte[] update, int version) {
+    private ContentReader(Store store, byte[] update, int version, boolean isLimited) {
         this.store = store;
         this.in = UpdateReader.of(update, version);
-        this.itemsLeft = ITEMS + (long) ITEMS_A_BYTE * update.length;
+        this.itemsLeft = isLimited ? ITEMS + (long) ITEMS_A_BYTE * update.length : Long.MAX_VALUE;
     }
 
     /**
@@ -40,8 +40,8 @@ final class ContentReader {
      *
      * @throws org.crdt4j.error.CrdtException if it is invalid, or exceeds a limit
      */
-    static UpdateContent read(Store store, byte[] update, int version) {
-        ContentReader reader = new ContentReader(store, update, version);
+    static UpdateContent read(Store store, byte[] update, int version, boolean isLimited) {
+        ContentReader reader = new ContentReader(store, update, version, isLimited);
         reader.readItems();
         reader.readDeletes();
         return reader.content;

@@ -2,11 +2,14 @@
 package org.crdt4j.yjs;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies remote updates. Items whose dependencies are missing wait, but are already forwarded to other peers. */
@@ -21,8 +24,12 @@ final class Intake {
         this.store = store;
     }
 
-    /** Applies an update, within a transaction. This cannot fail, since every update that can be decoded can be stored. */
-    void take(UpdateContent content) {
+    /**
+     * Applies an update, within a transaction. This cannot fail, since every update that can be decoded can be stored.
+     *
+     * @return false if some of it may have to wait
+     */
+    boolean take(UpdateContent content) {
         store.adopt(content);
         store.transaction.isRemote = true;
         Deque<ClientItems> work = new ArrayDeque<>();
@@ -42,6 +49,34 @@ final class Intake {
                 }
             }
         }
+        boolean isPlaced = true;
+        for (ClientItems client : content.items().keySet()) {
+            isPlaced &= !client.isWaiting();
+        }
+        if (!content.newClients().isEmpty() || !content.newRoots().isEmpty()) {
+            dropUnused(content);
+        }
+        return isPlaced && waitingDeletes.isEmpty();
+    }
+
+    /* An update can name clients and roots without giving them anything. They would take memory that no limit counts. */
+    private void dropUnused(UpdateContent content) {
+        Set<@Nullable Object> awaited = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (ClientItems client : content.items().keySet()) {
+            for (Item item : client.stillWaiting()) {
+                Collections.addAll(awaited, Objects.requireNonNull(item).origin, item.rightOrigin, item.parent);
+            }
+        }
+        for (ClientItems client : content.newClients().values()) {
+            if (client.isUnused() && !awaited.contains(client) && !waitingDeletes.containsKey(client)) {
+                store.clients.remove(client.id);
+            }
+        }
+        content.newRoots().forEach((name, root) -> {
+            if (root.start == null && root.map.isEmpty() && !awaited.contains(root)) {
+                store.roots.remove(name);
+            }
+        });
     }
 
     boolean isWaiting() {

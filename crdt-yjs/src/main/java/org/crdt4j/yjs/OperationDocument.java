@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * A document as an operation-based object; its operations and states are updates. Three numberings are used independently: the replica's
  * events determine what a node lacks, operations are delivered in causal order, and updates contain the clocks of Yjs.
  */
-final class OperationDocument implements OpCrdt<Encoded, Encoded, YChange> {
+final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange> {
 
-    static final OpType<OperationDocument, Encoded, Encoded> TYPE =
-            new OpType<>("yjs-document", Encoded.EMPTY, OperationDocument::new, Encoded.FORMAT, Encoded.FORMAT);
+    static final OpType<OperationDocument, Encoded, DocumentState> TYPE = new OpType<>(
+            "yjs-document", DocumentState.EMPTY, OperationDocument::new, Encoded.FORMAT, DocumentState.FORMAT);
 
     private final YDocument document = new YDocument().owned();
     private @Nullable Subscription observation;
@@ -53,7 +53,7 @@ final class OperationDocument implements OpCrdt<Encoded, Encoded, YChange> {
     /** Prepares an update that did not arrive through a replica; null if it contains nothing new. */
     @Nullable
     Encoded receive(byte[] update) {
-        UpdateContent content = document().check(update, Encoded.OPERATION);
+        UpdateContent content = document().check(update, Encoded.VERSION);
         if (!document.isNews(content)) {
             return null;
         }
@@ -70,7 +70,7 @@ final class OperationDocument implements OpCrdt<Encoded, Encoded, YChange> {
     @Override
     public void validate(Encoded operation) {
         if (operation != prepared) {
-            document().read(operation.bytes, Encoded.OPERATION);
+            document().read(operation.bytes, Encoded.VERSION);
         }
     }
 
@@ -79,7 +79,7 @@ final class OperationDocument implements OpCrdt<Encoded, Encoded, YChange> {
         Encoded operation = tagged.operation();
         UpdateContent content = received;
         if (operation != prepared) {
-            take(operation, Encoded.OPERATION);
+            take(operation, Encoded.VERSION);
         } else {
             prepared = null;
             received = null;
@@ -97,16 +97,43 @@ final class OperationDocument implements OpCrdt<Encoded, Encoded, YChange> {
     }
 
     @Override
-    public boolean join(Encoded state) {
-        UpdateContent content = document().read(state.bytes, Encoded.STATE);
+    public boolean join(DocumentState state) {
+        byte[] update = state.update();
+        UpdateContent content = document().read(update, DocumentState.VERSION);
         boolean isNews = document.isNews(content);
-        document.take(content, state.bytes.length);
+        document.take(content, update.length);
         return isNews;
     }
 
     @Override
-    public Encoded state() {
-        return new Encoded(document().encodeV2());
+    public DocumentState state() {
+        return new DocumentState(document().encodeV2());
+    }
+
+    @Override
+    public int sizeOf(Encoded operation) {
+        return operation.bytes.length;
+    }
+
+    @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    /** Reports the deletion even if the document is empty here, since a browser may have content of it. */
+    @Override
+    public void reportDeletion(Consumer<? super YChange> observer) {
+        Store store = document().store;
+        Transaction removal = store.transaction;
+        removal.isRemote = true;
+        for (Branch root : store.roots.values()) {
+            for (Item item = root.start; item != null; item = item.right) {
+                removal.delete(item);
+            }
+            root.map.values().forEach(removal::delete);
+        }
+        removal.unite();
+        observer.accept(YChange.deletion(Differences.of(removal)));
     }
 
     /** Does nothing, since deleted content is dropped immediately. */

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs;
 
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.CrdtType;
@@ -16,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * A Yjs document as an object of a replica: synchronised between nodes and stored like any other object. Thread-safe.
  *
  * <p>A replica that can receive documents before it has created a handle needs the {@linkplain #type type} registered.
- *
- * <p>Documents cannot be deleted yet. Deleted content permanently takes a few bytes.
  */
 public final class ReplicatedYDocument {
 
     private final ReplicatedOperations<OperationDocument, Encoded, YChange> operations;
 
     private final int steps;
+
+    /* the generation to which this handle is limited, if any */
+    private final OptionalLong generation;
 
     /* thrown if there is no operation to return */
     private static final class Unchanged extends RuntimeException {
@@ -34,7 +36,9 @@ public final class ReplicatedYDocument {
         }
     }
 
-    private ReplicatedYDocument(ReplicatedOperations<OperationDocument, Encoded, YChange> operations, int steps) {
+    private ReplicatedYDocument(
+            ReplicatedOperations<OperationDocument, Encoded, YChange> operations, int steps, OptionalLong generation) {
+        this.generation = generation;
         this.operations = operations;
         this.steps = steps;
     }
@@ -56,7 +60,7 @@ public final class ReplicatedYDocument {
      * @return the handle
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
-        return new ReplicatedYDocument(replica.operations(name, OperationDocument.TYPE), 0);
+        return new ReplicatedYDocument(replica.operations(name, OperationDocument.TYPE), 0, OptionalLong.empty());
     }
 
     /**
@@ -70,7 +74,41 @@ public final class ReplicatedYDocument {
         if (newSteps < 1) {
             throw new IllegalArgumentException("steps must be positive: " + newSteps);
         }
-        return new ReplicatedYDocument(operations, newSteps);
+        return new ReplicatedYDocument(operations, newSteps, generation);
+    }
+
+    /**
+     * Returns a handle of the present document only. Once that is deleted, its methods {@code read}, {@code update} and {@code apply} throw
+     * a {@link DeletedDocumentException}, even if the name is used again. So late work cannot create the document again.
+     *
+     * @return a handle of the same document
+     */
+    public ReplicatedYDocument untilDeleted() {
+        return new ReplicatedYDocument(operations, steps, OptionalLong.of(generation()));
+    }
+
+    /**
+     * Returns how many times in succession a document of this name was deleted, as far as is known here.
+     *
+     * @return the number of the present document, from 0; for a handle from {@link #untilDeleted}, that of its document
+     */
+    public long generation() {
+        return generation.orElseGet(operations::generation);
+    }
+
+    /**
+     * Deletes the document of this name at all nodes, and disconnects its browsers. Edits that other nodes accept before they receive the
+     * deletion are dropped too. A later edit creates a new document. See {@link ReplicatedOperations#delete}.
+     */
+    public void delete() {
+        operations.delete();
+    }
+
+    /* called with the lock of the replica */
+    private void checkGeneration() {
+        if (generation.isPresent() && generation.getAsLong() != operations.generation()) {
+            throw new DeletedDocumentException(name());
+        }
     }
 
     /**
@@ -108,9 +146,22 @@ public final class ReplicatedYDocument {
         return make(document -> document.receive(copy));
     }
 
+    /**
+     * Applies an update in version 2 of the format. See {@link #apply}.
+     *
+     * @param update the update
+     * @return whether it contained anything new
+     */
+    public boolean applyV2(byte[] update) {
+        YDocument converted = new YDocument();
+        converted.applyV2(update);
+        return apply(converted.encode());
+    }
+
     private boolean make(Function<OperationDocument, @Nullable Encoded> prepare) {
         try {
             operations.update(document -> {
+                checkGeneration();
                 Encoded operation = prepare.apply(document);
                 if (operation == null) {
                     throw new Unchanged();
@@ -132,7 +183,10 @@ public final class ReplicatedYDocument {
      */
     public <R> R read(Function<? super YDocument, ? extends R> query) {
         Objects.requireNonNull(query, "query");
-        return operations.read(document -> query.apply(document.document()));
+        return operations.read(document -> {
+            checkGeneration();
+            return query.apply(document.document());
+        });
     }
 
     /**

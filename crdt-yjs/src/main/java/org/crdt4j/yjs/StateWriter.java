@@ -43,8 +43,7 @@ final class StateWriter {
         return out.toBytes();
     }
 
-    private static Map<Long, Integer> readVector(byte[] vector) {
-        ByteInput in = new ByteInput(vector);
+    static Map<Long, Integer> readVector(ByteInput in) {
         Map<Long, Integer> seen = new HashMap<>();
         for (int left = in.size(); left > 0; left--) {
             long client = in.number();
@@ -74,7 +73,7 @@ final class StateWriter {
 
     /** Returns everything that a peer with this state vector lacks, including waiting items. */
     byte[] since(byte @Nullable [] vector, int version) {
-        Map<Long, Integer> seen = vector == null ? Map.of() : readVector(vector);
+        Map<Long, Integer> seen = vector == null ? Map.of() : readVector(new ByteInput(vector));
         List<ClientItems> grown = new ArrayList<>();
         Map<ClientItems, Ranges> deleted = new HashMap<>();
         for (ClientItems client : store.clients.values()) {
@@ -137,12 +136,13 @@ final class StateWriter {
         return pieces;
     }
 
-    /** Returns the encoded size of everything that waits. */
+    /** Returns the encoded size of everything that waits, including parts that are repeated or known. */
     int waitingBytes() {
         UpdateWriter out = UpdateWriter.of(1);
         for (ClientItems client : store.clients.values()) {
             if (client.isWaiting()) {
-                write(out, client, client.end(), waitingPieces(client, client.end()));
+                out.client(client.id);
+                client.stillWaiting().forEach(item -> ContentWriter.write(Objects.requireNonNull(item), 0, out));
             }
         }
         writeDeletes(out, intake.waitingDeletes);

@@ -11,16 +11,39 @@ public final class YChange {
 
     private static final RichTextChange NONE = new RichTextChange(new TextChange(List.of()), List.of());
 
+    private static final byte[] EMPTY_UPDATE = {0, 0};
+
     private final byte[] update;
     private final boolean local;
     private final List<YTypeChange> types;
     private final Map<Long, Integer> clocks;
+    private final boolean isDeletion;
 
     YChange(byte[] update, boolean local, List<YTypeChange> types, Map<Long, Integer> clocks) {
+        this(update, local, types, clocks, false);
+    }
+
+    private YChange(
+            byte[] update, boolean local, List<YTypeChange> types, Map<Long, Integer> clocks, boolean isDeletion) {
+        this.isDeletion = isDeletion;
         this.clocks = Map.copyOf(clocks);
         this.update = update;
         this.local = local;
         this.types = List.copyOf(types);
+    }
+
+    static YChange deletion(List<YTypeChange> types) {
+        return new YChange(EMPTY_UPDATE, false, types, Map.of(), true);
+    }
+
+    /**
+     * Returns whether the whole document was {@linkplain ReplicatedYDocument#delete deleted}. Then {@link #types} has the removal of all
+     * content and {@link #update} is empty; later updates belong to a new document.
+     *
+     * @return false for an edit
+     */
+    public boolean isDeletion() {
+        return isDeletion;
     }
 
     /**
@@ -35,7 +58,7 @@ public final class YChange {
     /**
      * Returns whether the change was made locally.
      *
-     * @return false if it is an update of a peer
+     * @return false if it is an update of a peer, or a deletion
      */
     public boolean isLocal() {
         return local;

@@ -47,6 +47,8 @@ public final class YDocument {
     private int depth;
     private boolean isOwned;
     private @Nullable History history;
+
+    /* an upper bound; it is measured when it reaches the limit */
     private long waitingBytes;
 
     /** Creates an empty document with a random client ID. */
@@ -340,14 +342,14 @@ public final class YDocument {
 
     /** Decodes an update of a peer; throws an exception if it cannot be applied. */
     UpdateContent check(byte[] update, int version) {
-        UpdateContent content = ContentReader.read(store, update, version);
+        UpdateContent content = ContentReader.read(store, update, version, true);
         checkWaiting(content, update.length);
         return content;
     }
 
     /** Decodes an update that was accepted elsewhere, and must therefore be accepted here. */
     UpdateContent read(byte[] update, int version) {
-        return ContentReader.read(store, update, version);
+        return ContentReader.read(store, update, version, false);
     }
 
     private void checkWaiting(UpdateContent content, int bytes) {
@@ -364,9 +366,11 @@ public final class YDocument {
     /** Applies a decoded update; the document must not have changed since it was decoded. */
     void take(UpdateContent content, int bytes) {
         begin();
-        intake.take(content);
+        boolean isComplete = intake.take(content);
+        if (!isComplete) {
+            waitingBytes += bytes;
+        }
         commit();
-        waitingBytes = intake.isWaiting() ? waitingBytes + bytes : 0;
     }
 
     /**
@@ -377,7 +381,7 @@ public final class YDocument {
      * @throws org.crdt4j.error.CorruptDataException if it is invalid
      */
     public boolean isNews(byte[] update) {
-        return isNews(ContentReader.read(store, update, FIRST));
+        return isNews(ContentReader.read(store, update, FIRST, true));
     }
 
     boolean isNews(UpdateContent content) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
@@ -107,6 +108,56 @@ final class HostileUpdatesTest {
         document.apply(updates.get(4));
         document.apply(updates.get(5));
         assertEquals(6 << 20, document.text("notes").length());
+    }
+
+    private static byte[] textAt(long client, int clock, String text) {
+        ByteOutput update = new ByteOutput().number(1).number(1).number(client).number(clock);
+        return update.octet(Item.TEXT)
+                .number(1)
+                .string("notes")
+                .string(text)
+                .number(0)
+                .toBytes();
+    }
+
+    /* Each has one new element, and would be kept whole. */
+    @Test
+    void waitingUpdatesThatOverlap_countWithTheirFullSize() {
+        String text = "x".repeat(1 << 20);
+        for (int clock = 1; clock < 4; clock++) {
+            document.apply(textAt(5, clock, text));
+        }
+        assertThrows(LimitExceededException.class, () -> document.apply(textAt(5, 4, text)));
+    }
+
+    @Test
+    void waitingUpdateThatIsRepeated_isKeptOnce() {
+        for (int i = 0; i < 10; i++) {
+            document.apply(textAt(5, 1, "b"));
+        }
+        assertEquals(1, document.store.clients.get(5L).stillWaiting().size());
+    }
+
+    @Test
+    void clientsWithoutItems_takeNoMemory() {
+        ByteOutput update = new ByteOutput().number(100);
+        for (int client = 100; client < 200; client++) {
+            update.number(0).number(client).number(0);
+        }
+        document.apply(update.number(0).toBytes());
+        assertEquals(Set.of(1L), document.store.clients.keySet());
+    }
+
+    @Test
+    void snapshotWhoseContentIsGone_isRefused() {
+        document.text("notes").insert(0, "Dublin");
+        byte[] snapshot = {0, 1, 1, 6}; // no deletes; six elements of client 1
+        assertEquals(
+                "Dublin",
+                YSnapshots.restore(document.encode(), snapshot).text("notes").value());
+        assertThrows(CorruptDataException.class, () -> YSnapshots.restore(new YDocument().encode(), snapshot));
+        document.text("notes").delete(0, 3);
+        assertThrows(CorruptDataException.class, () -> YSnapshots.restore(document.encode(), snapshot));
     }
 
     @Test

@@ -4,11 +4,13 @@ package org.crdt4j.yjs;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
 /** Two documents of the real Yjs and one of ours are edited concurrently; updates arrive late, twice, reordered, or never. */
@@ -58,6 +60,33 @@ final class InteropTest {
                                 String.valueOf(new YPosition(json).indexIn(text).orElse(-1)))
                         .toList();
                 assertEquals(theirs.indexes(positions), String.join(",", indexes), "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void documentsAndSnapshotsStoredByYjs_open() throws Exception {
+        try (RealYjs yjs = RealYjs.start();
+                Replica replica = Replica.builder("dublin").open()) {
+            for (int seed = 1; seed <= Scale.of(10); seed++) {
+                SplittableRandom random = new SplittableRandom(seed);
+                int version = 1 + seed % 2;
+                RealYjs.Doc theirs = yjs.new Doc(0, 7, false);
+                random.ints(20).forEach(theirs::edit);
+                String earlier = theirs.describe();
+                byte[] snapshot = theirs.snapshot(version);
+                random.ints(20).forEach(theirs::edit);
+                byte[] stored = theirs.updateSince(NOTHING, version);
+
+                YDocument restored =
+                        version == 1 ? YSnapshots.restore(stored, snapshot) : YSnapshots.restoreV2(stored, snapshot);
+                assertEquals(earlier, Described.of(Described.open(restored)), "seed " + seed);
+
+                ReplicatedYDocument page = ReplicatedYDocument.of(replica, "page" + seed);
+                assertTrue(version == 1 ? page.apply(stored) : page.applyV2(stored));
+                RealYjs.Doc again = yjs.new Doc(1, 9, true);
+                again.apply(page.read(version == 1 ? YDocument::encode : YDocument::encodeV2), version);
+                assertEquals(theirs.describe(), again.describe(), "seed " + seed);
             }
         }
     }

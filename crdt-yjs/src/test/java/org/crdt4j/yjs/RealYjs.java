@@ -172,6 +172,10 @@ public final class RealYjs implements AutoCloseable {
             return ask(version == 1 ? 'S' : 'T', number, vector);
         }
 
+        byte[] snapshot(int version) {
+            return ask('K', number, new byte[] {(byte) version});
+        }
+
         public String describe() {
             return new String(ask('D', number, new byte[0]), StandardCharsets.UTF_8);
         }

@@ -39,15 +39,20 @@ final class Messages {
 
     /** Lowers a state vector to these clocks, for a peer that lacks everything from there on. */
     static byte[] lower(byte[] stateVector, Map<Long, Integer> clocks) {
-        ByteInput in = new ByteInput(stateVector);
-        Map<Long, Integer> lowered = new HashMap<>();
-        for (int left = in.size(); left > 0; left--) {
-            long client = in.number();
-            int clock = in.count();
-            lowered.put(client, Math.min(clock, clocks.getOrDefault(client, clock)));
-        }
+        Map<Long, Integer> lowered = clocksOf(stateVector);
         ByteOutput out = new ByteOutput().number(lowered.size());
-        lowered.forEach((client, clock) -> out.number(client).number(clock));
+        lowered.forEach(
+                (client, clock) -> out.number(client).number(Math.min(clock, clocks.getOrDefault(client, clock))));
         return out.toBytes();
+    }
+
+    /** Decodes a state vector. */
+    static Map<Long, Integer> clocksOf(byte[] stateVector) {
+        ByteInput in = new ByteInput(stateVector);
+        Map<Long, Integer> clocks = new HashMap<>();
+        for (int left = in.size(); left > 0; left--) {
+            clocks.put(in.number(), in.count());
+        }
+        return clocks;
     }
 }

@@ -8,27 +8,34 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YChange;
-import org.jspecify.annotations.Nullable;
 
-/** A document that is open in browsers here, and their sessions. */
+/** A document that is open in browsers here, and their sessions. It ends when the document is deleted. */
 final class Room {
 
     final ReplicatedYDocument document;
+    final Growth growth;
     final List<YSession> sessions = new CopyOnWriteArrayList<>();
     private final Presence presence = new Presence();
     private final SharedPresence shared;
     private final Subscription changes;
     private final Subscription others;
+    private volatile boolean isDeleted;
 
-    Room(ReplicatedYDocument document, SharedPresence shared) {
-        this.document = document;
+    Room(ReplicatedYDocument named, SharedPresence shared, int maxDocumentBytes) {
         this.shared = shared;
-        this.changes = document.onChange(change -> changed(change.change()));
+        this.changes = named.onChange(change -> changed(change.change())); // first, so that no deletion is missed
+        this.document = named.untilDeleted();
+        this.growth = new Growth(document, maxDocumentBytes);
         this.others = shared.onChange(this::takeFromOthers);
     }
 
     /* Sends the update to all browsers, including its author: the change may combine several updates, and browsers ignore known ones. */
     private void changed(YChange change) {
+        if (change.isDeletion() || isDeleted) {
+            isDeleted = true;
+            sessions.forEach(YSession::refuseAsDeleted);
+            return;
+        }
         byte[] message = Messages.sync(Messages.UPDATE, change.update());
         sessions.forEach(session -> session.sendUpdate(message, change.clocks()));
     }
@@ -52,19 +59,22 @@ final class Room {
         shared.send(contradicted);
     }
 
-    /** The message with the states of all clients; null if there are none. */
-    byte @Nullable [] presence() {
-        Map<Long, ClientState> all;
+    /** Returns whether the document is still the present one of its name; the listener may be called later. */
+    boolean isOf(ReplicatedYDocument named) {
+        return !isDeleted && document.generation() == named.generation();
+    }
+
+    /** The states of all clients. */
+    Map<Long, ClientState> presence() {
         synchronized (presence) {
-            all = presence.all();
+            return presence.all();
         }
-        return all.isEmpty() ? null : Messages.presence(all);
     }
 
     private void sendToBrowsers(Map<Long, ClientState> news) {
         if (!news.isEmpty()) {
             byte[] message = Messages.presence(news);
-            sessions.forEach(session -> session.sendPresence(message));
+            sessions.forEach(session -> session.sendPresence(message, news));
         }
     }
 
@@ -83,6 +93,7 @@ final class Room {
         shared.send(gone);
     }
 
+    /** May be called more than once. */
     void close() {
         changes.close();
         others.close();

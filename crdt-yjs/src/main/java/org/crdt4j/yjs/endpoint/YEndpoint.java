@@ -22,6 +22,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
 public final class YEndpoint<U> {
 
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
+    private static final int MESSAGES_IN_A_DOCUMENT = 16;
 
     private final Replica replica;
     private final BiFunction<? super String, ? super U, YAccess> access;
@@ -30,7 +31,7 @@ public final class YEndpoint<U> {
     private final Map<String, Room> rooms = new HashMap<>();
 
     /**
-     * Creates an endpoint that accepts messages of up to 1 MiB.
+     * Creates an endpoint that accepts messages of up to 1 MiB, and lets browsers fill documents up to 16 MiB.
      *
      * @param replica holds the documents
      * @param access returns the rights of a user to a document, given its name
@@ -44,7 +45,8 @@ public final class YEndpoint<U> {
      *
      * @param replica holds the documents
      * @param access returns the rights of a user to a document, given its name
-     * @param maxMessageBytes the size limit for messages of a browser; it limits how much a user can paste at once, or write offline
+     * @param maxMessageBytes the size limit for messages of a browser; it limits how much a user can paste at once, or write offline.
+     * Browsers can fill a document up to 16 times this size
      */
     public YEndpoint(Replica replica, BiFunction<? super String, ? super U, YAccess> access, int maxMessageBytes) {
         this(replica, access, maxMessageBytes, System::nanoTime);
@@ -76,13 +78,14 @@ public final class YEndpoint<U> {
      * @throws IllegalArgumentException if the name is invalid for the replica
      */
     public YSession open(String document, U user, YConnection connection) {
-        YAccess allowed = access.apply(document, user);
+        YAccess allowed = Objects.requireNonNullElse(access.apply(document, user), YAccess.NONE);
+        ReplicatedYDocument named = ReplicatedYDocument.of(replica, document);
         YSession session;
         synchronized (rooms) {
             Room room = rooms.get(document);
-            if (room == null) {
-                room = new Room(
-                        ReplicatedYDocument.of(replica, document), new SharedPresence(replica, document, nanoTime));
+            if (room == null || !room.isOf(named)) {
+                int maxDocumentBytes = (int) Math.min((long) MESSAGES_IN_A_DOCUMENT * maxMessageBytes, 1 << 30);
+                room = new Room(named, new SharedPresence(replica, document, nanoTime), maxDocumentBytes);
                 rooms.put(document, room);
             }
             session = new YSession(this, room, connection, allowed);
@@ -120,7 +123,8 @@ public final class YEndpoint<U> {
     void leave(Room room, YSession session) {
         room.leave(session);
         synchronized (rooms) {
-            if (room.sessions.isEmpty() && rooms.remove(room.document.name(), room)) {
+            if (room.sessions.isEmpty()) {
+                rooms.remove(room.document.name(), room);
                 room.close();
             }
         }

@@ -3,11 +3,14 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.yjs.DeletedDocumentException;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,9 @@ public final class YSession implements AutoCloseable {
     /** The close code for users who may not read the document. */
     public static final int FORBIDDEN = 4403;
 
+    /** The close code for browsers whose document was deleted. The page has to discard its copy. */
+    public static final int DELETED = 4410;
+
     /** The close code for messages that exceed a limit. */
     public static final int TOO_LARGE = 4413;
 
@@ -36,8 +42,12 @@ public final class YSession implements AutoCloseable {
     private final YConnection connection;
     private volatile YAccess access;
 
-    /* Guarded by this. The first clock of each client that a slow browser has not received; null if it is up to date. */
-    private @Nullable Map<Long, Integer> lacking;
+    /* False until it is known that the browser has no copy of a deleted document of this name. */
+    private volatile boolean isAdmitted;
+
+    /* Guarded by this. The backlog is null if the browser is up to date. */
+    private @Nullable Backlog backlog;
+    private boolean hasAsked;
     private boolean closed;
 
     YSession(YEndpoint<?> endpoint, Room room, YConnection connection, YAccess access) {
@@ -45,6 +55,7 @@ public final class YSession implements AutoCloseable {
         this.room = room;
         this.connection = connection;
         this.access = access;
+        this.isAdmitted = room.document.generation() == 0;
     }
 
     void begin() {
@@ -54,10 +65,7 @@ public final class YSession implements AutoCloseable {
         }
         guard(() -> {
             send(Messages.sync(Messages.STATE_VECTOR, room.document.read(YDocument::stateVector)));
-            byte[] present = room.presence();
-            if (present != null) {
-                send(present);
-            }
+            send(room.presence());
         });
     }
 
@@ -86,15 +94,15 @@ public final class YSession implements AutoCloseable {
             refuse(TOO_LARGE, "the message has more than " + endpoint.maxMessageBytes() + " bytes");
             return;
         }
-        guard(() -> {
-            take(new ByteInput(message));
-            resume();
-        });
+        guard(() -> take(new ByteInput(message)));
+        resume();
     }
 
     private void guard(Runnable action) {
         try {
             action.run();
+        } catch (DeletedDocumentException deleted) {
+            refuseAsDeleted();
         } catch (CorruptDataException refusal) {
             refuse(INVALID, String.valueOf(refusal.getMessage()));
         } catch (CrdtException refusal) {
@@ -113,9 +121,9 @@ public final class YSession implements AutoCloseable {
         } else if (kind == Messages.PRESENCE) {
             room.takePresence(in.octets(), this);
         } else if (kind == Messages.ASK_PRESENCE) {
-            byte[] present = room.presence();
-            if (present != null) {
-                send(present);
+            Map<Long, ClientState> all = room.presence();
+            synchronized (this) {
+                backlog().addPresence(all);
             }
         } else {
             throw ByteInput.corrupt("a message of the unknown kind " + kind);
@@ -124,48 +132,99 @@ public final class YSession implements AutoCloseable {
 
     private void sync(long step, byte[] content) {
         if (step == Messages.STATE_VECTOR) {
-            send(Messages.sync(Messages.ANSWER, room.document.read(document -> document.updateSince(content))));
+            request(content);
         } else if (step > Messages.UPDATE) {
             throw ByteInput.corrupt("a sync message of the unknown kind " + step);
+        } else if (!isAdmitted) {
+            throw ByteInput.corrupt("an update before the state vector");
         } else if (access == YAccess.WRITE) {
+            room.growth.check(content);
             room.document.apply(content);
-        } else if (step == Messages.UPDATE) {
+        } else if (step == Messages.UPDATE && connection.isReady()) {
             send(Messages.denied("this document is read-only"));
         }
     }
 
-    private synchronized void send(byte[] message) {
-        if (!closed) {
-            connection.send(message);
+    /* Only the first request is answered at once, so that a browser that does not read cannot fill a queue with answers. */
+    private void request(byte[] stateVector) {
+        if (!isAdmitted && !admit(Messages.clocksOf(stateVector).keySet())) {
+            refuseAsDeleted();
+            return;
+        }
+        synchronized (this) {
+            if (hasAsked) {
+                backlog().request = stateVector;
+                return;
+            }
+            hasAsked = true;
+        }
+        answer(stateVector);
+    }
+
+    /* A copy of the present document shares a client with it; a copy of a deleted one does not. */
+    private boolean admit(Set<Long> clients) {
+        Set<Long> known =
+                Messages.clocksOf(room.document.read(YDocument::stateVector)).keySet();
+        isAdmitted = clients.isEmpty() || !Collections.disjoint(clients, known);
+        return isAdmitted;
+    }
+
+    private void answer(byte[] stateVector) {
+        send(Messages.sync(Messages.ANSWER, room.document.read(document -> document.updateSince(stateVector))));
+    }
+
+    private void send(Map<Long, ClientState> presence) {
+        if (!presence.isEmpty()) {
+            send(Messages.presence(presence));
+        }
+    }
+
+    private void send(byte[] message) {
+        deliver(() -> connection.send(message));
+    }
+
+    /* A socket that is closing may throw an exception. That must not keep a change from the other browsers. */
+    private void deliver(Runnable sending) {
+        try {
+            synchronized (this) {
+                if (!closed) {
+                    sending.run();
+                }
+            }
+        } catch (RuntimeException failure) {
+            LOGGER.log(Level.DEBUG, "sending to a browser failed", failure);
+            refuse(FAILED, "sending failed");
         }
     }
 
     /** Sends an update that begins at these clocks, or records that the browser lacks it. */
     void sendUpdate(byte[] message, Map<Long, Integer> clocks) {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            if (lacking == null && connection.isReady()) {
-                connection.send(message);
-                return;
-            }
-            lack(clocks);
+        if (isAdmitted) {
+            sendOrDefer(message, deferred -> deferred.addChange(clocks));
         }
+    }
+
+    /** Sends the message with these awareness states, or records that the browser lacks them. */
+    void sendPresence(byte[] message, Map<Long, ClientState> states) {
+        sendOrDefer(message, deferred -> deferred.addPresence(states));
+    }
+
+    private void sendOrDefer(byte[] message, Consumer<Backlog> defer) {
+        deliver(() -> {
+            if (backlog == null && connection.isReady()) {
+                connection.send(message);
+            } else {
+                defer.accept(backlog());
+            }
+        });
         resume();
     }
 
-    private void lack(Map<Long, Integer> clocks) {
-        Map<Long, Integer> all = lacking == null ? new HashMap<>() : lacking;
-        clocks.forEach((client, clock) -> all.merge(client, clock, Math::min));
-        lacking = all;
-    }
-
-    /** A slow browser receives the awareness states when it has caught up. */
-    synchronized void sendPresence(byte[] message) {
-        if (lacking == null) {
-            send(message);
+    private Backlog backlog() {
+        if (backlog == null) {
+            backlog = new Backlog();
         }
+        return backlog;
     }
 
     /**
@@ -173,46 +232,68 @@ public final class YSession implements AutoCloseable {
      * is writable again, or use {@link YEndpoint#resume}.
      */
     public void resume() {
-        Map<Long, Integer> missing;
-        synchronized (this) {
-            missing = lacking;
-            if (missing == null || closed || !connection.isReady()) {
-                return;
+        guard(() -> {
+            Backlog missing = takeBacklog();
+            if (missing != null) {
+                catchUp(missing);
             }
-            lacking = null;
+        });
+    }
+
+    private synchronized @Nullable Backlog takeBacklog() {
+        Backlog missing = backlog;
+        if (missing == null || closed || !connection.isReady()) {
+            return null;
         }
-        byte[] update =
-                room.document.read(document -> document.updateSince(Messages.lower(document.stateVector(), missing)));
-        send(Messages.sync(Messages.UPDATE, update));
-        byte[] present = room.presence();
-        if (present != null) {
-            send(present);
+        backlog = null;
+        return missing;
+    }
+
+    private void catchUp(Backlog missing) {
+        Map<Long, Integer> clocks = missing.clocks;
+        if (missing.request != null) {
+            answer(missing.request);
         }
+        if (clocks != null) {
+            byte[] update = room.document.read(
+                    document -> document.updateSince(Messages.lower(document.stateVector(), clocks)));
+            send(Messages.sync(Messages.UPDATE, update));
+        }
+        send(missing.presence);
     }
 
     private synchronized boolean isClosed() {
         return closed;
     }
 
+    void refuseAsDeleted() {
+        refuse(DELETED, "the document was deleted");
+    }
+
     private void refuse(int code, String reason) {
-        synchronized (this) {
-            if (closed) {
-                return;
+        if (end()) {
+            try {
+                connection.close(code, reason.length() > LONGEST_REASON ? reason.substring(0, LONGEST_REASON) : reason);
+            } catch (RuntimeException failure) {
+                LOGGER.log(Level.DEBUG, "closing the connection of a browser failed", failure);
             }
-            connection.close(code, reason.length() > LONGEST_REASON ? reason.substring(0, LONGEST_REASON) : reason);
+            endpoint.leave(room, this);
         }
-        close();
+    }
+
+    /* returns whether the session was open */
+    private synchronized boolean end() {
+        boolean wasOpen = !closed;
+        closed = true;
+        backlog = null;
+        return wasOpen;
     }
 
     /** Ends the session after the socket was closed, and removes the user for the others. Further calls have no effect. */
     @Override
     public void close() {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
+        if (end()) {
+            endpoint.leave(room, this);
         }
-        endpoint.leave(room, this);
     }
 }

@@ -14,18 +14,28 @@ import org.crdt4j.yjs.wire.ByteOutput;
 /** The behaviour of y-websocket in a browser, over a connection that can be slow. */
 final class Browser implements YConnection {
 
-    final YDocument document = new YDocument();
+    final YDocument document;
     final Map<Long, String> present = new TreeMap<>();
     final List<String> denied = new ArrayList<>();
     final Deque<byte[]> sent = new ArrayDeque<>();
     private final Deque<byte[]> toServer = new ArrayDeque<>();
     boolean isReady = true;
+    boolean isBroken;
     int closeCode;
 
     private YSession session;
 
+    private Browser(YDocument document) {
+        this.document = document;
+    }
+
     static <U> Browser open(YEndpoint<U> endpoint, String name, U user) {
-        Browser browser = new Browser();
+        return open(endpoint, name, user, new YDocument());
+    }
+
+    /** Connects a browser that has a copy of the document. */
+    static <U> Browser open(YEndpoint<U> endpoint, String name, U user, YDocument copy) {
+        Browser browser = new Browser(copy);
         browser.session = endpoint.open(name, user, browser);
         browser.toServer.add(Messages.sync(Messages.STATE_VECTOR, browser.document.stateVector()));
         browser.document.onChange(change -> {
@@ -43,6 +53,9 @@ final class Browser implements YConnection {
 
     @Override
     public void send(byte[] message) {
+        if (isBroken) {
+            throw new IllegalStateException("the socket is closing");
+        }
         sent.add(message);
     }
 

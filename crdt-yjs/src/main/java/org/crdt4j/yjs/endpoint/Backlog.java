@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a slow browser has not received. Its size depends on the number of clients, not of messages. Guarded by its session. */
+final class Backlog {
+
+    /* Browsers also remove a user after 30 seconds without a message. */
+    private static final int MOST_WITH_DEPARTURES = 1_000;
+
+    /** The first missing clock of each client; null if no change is missing. */
+    @Nullable
+    Map<Long, Integer> clocks;
+
+    /** The state vector of the latest request that has no answer yet. */
+    byte @Nullable [] request;
+
+    final Map<Long, ClientState> presence = new HashMap<>();
+
+    void addChange(Map<Long, Integer> first) {
+        Map<Long, Integer> all = clocks == null ? new HashMap<>() : clocks;
+        first.forEach((client, clock) -> all.merge(client, clock, Math::min));
+        clocks = all;
+    }
+
+    void addPresence(Map<Long, ClientState> states) {
+        states.forEach((client, state) -> {
+            if (state.isGone() && presence.size() >= MOST_WITH_DEPARTURES) {
+                presence.remove(client);
+            } else {
+                presence.put(client, state);
+            }
+        });
+    }
+}
