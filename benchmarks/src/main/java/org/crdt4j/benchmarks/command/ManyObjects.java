@@ -26,26 +26,21 @@ final class ManyObjects {
         };
     }
 
-    static List<Step> steps(Measure measure, Request.Mode mode, Efforts efforts) {
-        return measure.workload().equals("W12") ? updates(measure, mode, efforts) : replicas(measure, mode, efforts);
-    }
-
-    private static List<Step> updates(Measure measure, Request.Mode mode, Efforts efforts) {
+    static List<Step> updates(Measure measure, Request.Mode mode, Efforts efforts) {
         List<Step> steps = new ArrayList<>();
-        List<Integer> sizes = switch (mode) {
-            case SMOKE, QUICK -> List.of(FEW_OBJECTS);
-            case FULL -> List.of(FEW_OBJECTS, MOST_OBJECTS);
-        };
+        boolean isAlsoAmongMost =
+                mode == Request.Mode.FULL && (measure == Measure.UPDATE_INCREMENT || measure == Measure.UPDATE_ADD);
+        List<Integer> sizes = isAlsoAmongMost ? List.of(FEW_OBJECTS, MOST_OBJECTS) : List.of(FEW_OBJECTS);
         for (int size : sizes) {
             for (Version version : Version.values()) {
                 Map<String, String> parameters = Map.of("contender", version.name(), "size", "" + size);
-                steps.add(new Step(measure, parameters, efforts.objects(size)));
+                steps.add(new Step(measure, parameters, efforts.updates(size)));
             }
         }
         return steps;
     }
 
-    private static List<Step> replicas(Measure measure, Request.Mode mode, Efforts efforts) {
+    static List<Step> replicas(Measure measure, Request.Mode mode, Efforts efforts) {
         List<Step> steps = new ArrayList<>();
         int least = measure == Measure.OBJECT_MANY ? MANY_CHANGES : 0;
         for (int each : sizes(mode)) {

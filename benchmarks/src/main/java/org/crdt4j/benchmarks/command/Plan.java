@@ -82,7 +82,8 @@ final class Plan {
             case HEAP, PAIR, CLUSTER ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
-            case OBJECTS -> steps.addAll(ManyObjects.steps(measure, request.mode(), efforts));
+            case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
+            case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
         }
     }

@@ -39,6 +39,8 @@ record Request(
         WORST,
         /** A replica of many objects. */
         REPLICA,
+        /** Single updates through a replica. */
+        UPDATES,
         /** Nodes on real sockets. */
         NETWORK,
         /** Updates the pages and pictures of the stored runs. */
@@ -54,6 +56,7 @@ record Request(
                 case CURVES -> Section.Kind.CURVES;
                 case WORST -> Section.Kind.WORST;
                 case REPLICA -> Section.Kind.REPLICA;
+                case UPDATES -> Section.Kind.UPDATES;
                 case NETWORK -> Section.Kind.NETWORK;
                 default -> Section.Kind.WORKLOADS;
             };
@@ -74,6 +77,7 @@ record Request(
             "--curves", Task.CURVES,
             "--worst", Task.WORST,
             "--replica", Task.REPLICA,
+            "--updates", Task.UPDATES,
             "--network", Task.NETWORK,
             "--docs", Task.DOCS,
             "--check", Task.CHECK,

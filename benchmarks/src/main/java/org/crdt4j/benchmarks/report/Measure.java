@@ -12,6 +12,7 @@ import static org.crdt4j.benchmarks.report.Section.SIMULATED;
 import static org.crdt4j.benchmarks.report.Section.STORAGE;
 import static org.crdt4j.benchmarks.report.Section.TEXT;
 import static org.crdt4j.benchmarks.report.Section.TREE;
+import static org.crdt4j.benchmarks.report.Section.UPDATES;
 import static org.crdt4j.benchmarks.report.Section.VALUES;
 import static org.crdt4j.benchmarks.report.Section.WORKLOADS;
 import static org.crdt4j.benchmarks.report.Section.WORST;
@@ -149,12 +150,12 @@ public enum Measure {
     COUNTER_HEAP(OBJECTS, "W10", "heap of a counter", "object-counter-heap"),
     SMALL_SET_HEAP(OBJECTS, "W10", "heap of a set of three", "object-set-heap"),
 
-    UPDATE_INCREMENT(OBJECTS, "W12", "increment one of N counters", "W12Update.increment"),
-    UPDATE_INCREMENT_PUSHED(OBJECTS, "W12", "the same, with a message for peers", "W12Update.incrementPushed"),
-    UPDATE_ADD(OBJECTS, "W12", "add to one of N sets", "W12Update.add"),
-    UPDATE_ADD_PUSHED(OBJECTS, "W12", "the same, with a message for peers", "W12Update.addPushed"),
-    UPDATE_PUT(OBJECTS, "W12", "put into one of N maps", "W12Update.put"),
-    UPDATE_RECEIVE(OBJECTS, "W12", "receive the increment of a peer", "W12Update.receive"),
+    UPDATE_INCREMENT(UPDATES, "W12", "increment one of N counters", "W12Update.increment"),
+    UPDATE_INCREMENT_PUSHED(UPDATES, "W12", "the same, with a message for peers", "W12Update.incrementPushed"),
+    UPDATE_ADD(UPDATES, "W12", "add to one of N sets", "W12Update.add"),
+    UPDATE_ADD_PUSHED(UPDATES, "W12", "the same, with a message for peers", "W12Update.addPushed"),
+    UPDATE_PUT(UPDATES, "W12", "put into one of N maps", "W12Update.put"),
+    UPDATE_RECEIVE(UPDATES, "W12", "receive the increment of a peer", "W12Update.receive"),
 
     STORED_UPDATES(STORAGE, "storage", "updates a second, N threads", "stored-updates"),
     STORED_SNAPSHOT(STORAGE, "storage", "snapshot of N objects, while they change", "stored-snapshot"),

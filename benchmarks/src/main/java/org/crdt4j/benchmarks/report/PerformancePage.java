@@ -55,6 +55,7 @@ final class PerformancePage {
                 newest(Section.WORKLOADS).map(PerformancePage::behind).orElse(NOT_YET);
             case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
             case "objects" -> figures(Section.OBJECTS);
+            case "updates" -> figures(Section.UPDATES);
             case "storage" -> figures(Section.STORAGE);
             case "pair" -> table(Section.PAIR, NetworkTables::pair);
             case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);

@@ -85,7 +85,9 @@ public final class RunPages {
 
     /** Returns the sections whose figures are shown as a plain table. */
     private static List<Section> tables(Run run) {
-        return Stream.concat(curves(run).stream(), Stream.of(Section.TEXT, Section.OBJECTS, Section.STORAGE))
+        return Stream.concat(
+                        curves(run).stream(),
+                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE))
                 .toList();
     }
 

@@ -23,6 +23,8 @@ public enum Section {
     WORST(Kind.WORST, "Times the benign case"),
     /** W10: a replica with an increasing number of objects. */
     OBJECTS(Kind.REPLICA, "A replica of N objects (W10)"),
+    /** W12: one update through a handle, or received from a peer. */
+    UPDATES(Kind.UPDATES, "One update through a replica (W12)"),
     /** A replica with durable storage. */
     STORAGE(Kind.REPLICA, "Durable storage"),
     /** W11. */
@@ -60,6 +62,8 @@ public enum Section {
         WORST("-worst"),
         /** Many objects, in memory and in durable storage. */
         REPLICA("-replica"),
+        /** Single updates through a replica. */
+        UPDATES("-updates"),
         /** Nodes on real sockets. */
         NETWORK("-network"),
         /** Nodes on virtual time; a test in crdt-net generates the figures. */

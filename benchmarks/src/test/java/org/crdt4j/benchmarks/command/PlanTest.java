@@ -63,6 +63,7 @@ class PlanTest {
         plan("--curves").steps().forEach(step -> made.add(step.measure()));
         plan("--worst").steps().forEach(step -> made.add(step.measure()));
         plan("--replica").steps().forEach(step -> made.add(step.measure()));
+        plan("--updates").steps().forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
         }
@@ -109,7 +110,7 @@ class PlanTest {
 
     @Test
     void smoke_startsNoProcess() throws BenchException {
-        for (String task : List.of("--machine=x", "--curves", "--worst", "--replica")) {
+        for (String task : List.of("--machine=x", "--curves", "--worst", "--replica", "--updates")) {
             Plan plan = plan("--smoke", task);
             assertFalse(plan.steps().isEmpty());
             assertTrue(plan.probes().isEmpty());
