@@ -29,38 +29,38 @@ final class Catalogue {
     private record Figure<T>(Meter meter, ToLongFunction<T> value) {}
 
     private static final List<Figure<ReplicaStats>> REPLICA = List.of(
-            of("replica.objects", GAUGE, OBJECTS, "objects that the replica knows", ReplicaStats::objects),
-            of("replica.events", COUNTER, EVENTS, "events that it has made", ReplicaStats::localEvents),
+            of("replica.objects", GAUGE, OBJECTS, "objects in the replica", ReplicaStats::objects),
+            of("replica.events", COUNTER, EVENTS, "local events", ReplicaStats::localEvents),
             of(
                     "replica.pushes",
                     COUNTER,
                     EVENTS,
-                    "fresh events of others that it has applied",
+                    "pushed events of other replicas that were applied",
                     ReplicaStats::pushesApplied),
-            of(
-                    "replica.rows",
-                    COUNTER,
-                    "rows",
-                    "rows of answers and scans that it has joined",
-                    ReplicaStats::rowsJoined),
+            of("replica.rows", COUNTER, "rows", "objects received in comparisons", ReplicaStats::rowsJoined),
             of(
                     "replica.answers",
                     COUNTER,
                     "answers",
-                    "answers and scans that it has joined whole",
+                    "comparisons that were received completely",
                     ReplicaStats::answersCompleted),
-            of("replica.scans", COUNTER, "scans", "the scans among them", ReplicaStats::scansCompleted),
+            of(
+                    "replica.scans",
+                    COUNTER,
+                    "scans",
+                    "those comparisons that covered all objects",
+                    ReplicaStats::scansCompleted),
             of(
                     "replica.groups",
                     GAUGE,
                     "groups",
-                    "groups of objects that were changed together and travel together",
+                    "groups of objects that were changed together and are sent together",
                     ReplicaStats::linkedGroups),
             of(
                     "replica.holes",
                     COUNTER,
                     EVENTS,
-                    "fresh events and rows that came before others on which they build",
+                    "events and objects that arrived before their predecessors",
                     ReplicaStats::holes),
             of(
                     "replica.divergences",
@@ -72,14 +72,14 @@ final class Catalogue {
                     "replica.identities",
                     COUNTER,
                     TIMES,
-                    "new identities that it has taken, because it was retired or another replica used its own",
+                    "identity changes, after a retirement or a duplicate identity",
                     ReplicaStats::identities),
-            of("replica.collected", COUNTER, OBJECTS, "empty objects that it has dropped", ReplicaStats::collected),
+            of("replica.collected", COUNTER, OBJECTS, "empty objects that were dropped", ReplicaStats::collected),
             of(
                     "replica.refused",
                     COUNTER,
                     MESSAGES,
-                    "messages and rows that it has refused",
+                    "refused messages and objects",
                     stats -> stats.refused().values().stream()
                             .mapToLong(Long::longValue)
                             .sum()),
@@ -137,7 +137,7 @@ final class Catalogue {
             of("node.bytes.out", COUNTER, BYTES, "bytes sent", NodeStats::bytesOut),
             of("node.messages.in", COUNTER, MESSAGES, "messages between replicas, received", NodeStats::messagesIn),
             of("node.messages.out", COUNTER, MESSAGES, "messages between replicas, sent", NodeStats::messagesOut),
-            of("node.digests.out", COUNTER, MESSAGES, "digests among them", NodeStats::digestsOut),
+            of("node.digests.out", COUNTER, MESSAGES, "digests sent", NodeStats::digestsOut),
             of(
                     "node.collapses",
                     COUNTER,
@@ -195,7 +195,7 @@ final class Catalogue {
                 new Meter("crdt4j.node.peers", GAUGE, "links", "peers with a link", Map.of()),
                 () -> node.peers().size());
         metrics.add(
-                new Meter("crdt4j.node.queued", GAUGE, BYTES, "bytes of fresh changes that wait to be sent", Map.of()),
+                new Meter("crdt4j.node.queued", GAUGE, BYTES, "bytes of changes that wait to be sent", Map.of()),
                 () -> node.peers().stream()
                         .mapToLong(peer -> peer.queuedBytes())
                         .sum());

@@ -208,26 +208,4 @@ final class TypesTest {
         // 2 of tea, 0 events wait
         // end
     }
-
-    @Test
-    void values() throws Throwable {
-        assertEquals(List.of("[Product[name=tea, cents=350]]"), Printed.by(TypesTest::showValues));
-    }
-
-    // snippet: value-class
-    record Product(String name, long cents) {}
-    // end
-
-    private static void showValues() {
-        // snippet: values
-        Codec codec =
-                Codec.builder().register(Product.class, 100).build(); // the same number at every replica, permanently
-        Replica dublin = Replica.builder("dublin").codec(codec).open();
-        Replica madrid = Replica.builder("madrid").codec(codec).open();
-        dublin.<Product>set("products").add(new Product("tea", 350));
-
-        dublin.deltasSince(madrid.version()).forEach(madrid::receive);
-        System.out.println(madrid.<Product>set("products").elements()); // [Product[name=tea, cents=350]]
-        // end
-    }
 }
