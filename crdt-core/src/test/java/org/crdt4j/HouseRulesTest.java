@@ -14,6 +14,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.lang.reflect.Modifier;
 import java.util.Map;
 import org.crdt4j.house.Impurity;
 import org.jspecify.annotations.NullMarked;
@@ -169,6 +170,24 @@ final class HouseRulesTest {
                 public void check(JavaClass type, ConditionEvents events) {
                     boolean marked = type.getPackage().isAnnotatedWith(NullMarked.class);
                     events.add(new SimpleConditionEvent(type, marked, type.getFullName() + " does not"));
+                }
+            });
+
+    /** Reflection cannot call the final methods of a hidden superclass, and {@code List.of(one, other)} of two subclasses does not compile. */
+    @ArchTest
+    static final ArchRule publicClassesHavePublicSuperclasses = classes()
+            .that()
+            .arePublic()
+            .and()
+            .resideOutsideOfPackages(ROOT + ".replica.*..", ROOT + ".internal..")
+            .should(new ArchCondition<>("extend a public class") {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                    type.getRawSuperclass().ifPresent(parent -> {
+                        boolean isPublic = Modifier.isPublic(parent.reflect().getModifiers());
+                        events.add(new SimpleConditionEvent(
+                                type, isPublic, type.getName() + " extends " + parent.getName()));
+                    });
                 }
             });
 

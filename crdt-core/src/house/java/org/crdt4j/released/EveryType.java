@@ -198,8 +198,9 @@ public final class EveryType {
         r.operations("ops", OpPnCounter.type())
                 .accept(new SourceId("sales", 0, 0), Instant.ofEpochMilli(1_000), counter -> counter.increment(5));
         r.operations("op grow", OpGrowOnlyCounter.type()).update(counter -> counter.increment(2));
-        r.operations("op flag", OpEnableWinsFlag.type()).update(OpEnableWinsFlag::enable);
-        r.operations("op dflag", OpDisableWinsFlag.type()).update(OpDisableWinsFlag::enable);
+        // no method references: they would name a superclass that the release does not have
+        r.operations("op flag", OpEnableWinsFlag.type()).update(flag -> flag.enable());
+        r.operations("op dflag", OpDisableWinsFlag.type()).update(flag -> flag.enable());
         r.operations("op gset", OpGrowOnlySet.<String>type()).update(set -> set.add(writer));
         r.operations("op 2p", OpTwoPhaseSet.<String>type()).update(set -> set.add(writer));
         r.operations("op 2p", OpTwoPhaseSet.<String>type()).update(set -> set.remove(writer));

@@ -92,6 +92,16 @@ public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp
         return new HybridTimestamp(next(packed));
     }
 
+    /**
+     * Returns the later of two timestamps.
+     *
+     * @param other the other timestamp
+     * @return the other one if it is later, otherwise this one
+     */
+    public HybridTimestamp max(HybridTimestamp other) {
+        return other.compareTo(this) > 0 ? other : this;
+    }
+
     static long next(long packed) {
         if (packed == -1L) {
             throw new IllegalStateException("no timestamp after " + MAX);

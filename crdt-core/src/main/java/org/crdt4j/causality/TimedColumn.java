@@ -140,7 +140,9 @@ final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
     @Override
     void leaving(int row) {
         DotFun<?> several = isOne(row) ? DotFun.empty() : get(row);
-        long time = isOne(row) ? times[row] : isTimed(several) ? TimedWrites.latest(get(row)) : 0;
+        long time = isOne(row)
+                ? times[row]
+                : isTimed(several) ? TimedWrites.latest(get(row)).packed() : 0;
         gone = Long.compareUnsigned(time, gone) > 0 ? time : gone;
     }
 }

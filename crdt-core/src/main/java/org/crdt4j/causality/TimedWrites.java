@@ -25,15 +25,35 @@ public final class TimedWrites {
     public static int newest(DotFun<? extends Stamped<?>> writes) {
         int best = writes.size() - 1;
         for (int index = best - 1; index >= 0; index--) {
-            /* dots ascend, so among equal times the later index wins */
-            if (writes.value(index).time().compareTo(writes.value(best).time()) > 0) {
+            if (overrules(writes.dot(index), writes.value(index), writes, best)) {
                 best = index;
             }
         }
         return best;
     }
 
-    static <V> @Nullable V value(DotFun<Stamped<V>> writes) {
+    /**
+     * Returns whether a write wins against another one. This is the rule of all last-writer-wins types.
+     *
+     * @param dot the dot of the write
+     * @param write the write
+     * @param others concurrent writes
+     * @param index the index of the other write
+     * @return whether the write has a later time, or the same time and a greater dot
+     */
+    public static boolean overrules(Dot dot, Stamped<?> write, DotFun<? extends Stamped<?>> others, int index) {
+        int byTime = write.time().compareTo(others.value(index).time());
+        return byTime != 0 ? byTime > 0 : dot.compareTo(others.dot(index)) > 0;
+    }
+
+    /**
+     * Returns the winning value.
+     *
+     * @param <V> the value
+     * @param writes concurrent writes
+     * @return the value of the greatest write, null if there is none or if it is a removal
+     */
+    public static <V> @Nullable V value(DotFun<Stamped<V>> writes) {
         int newest = newest(writes);
         return newest < 0 ? null : writes.value(newest).value();
     }
@@ -43,9 +63,15 @@ public final class TimedWrites {
         return newest >= 0 && writes.value(newest).value() != null;
     }
 
-    static long latest(DotFun<? extends Stamped<?>> writes) {
+    /**
+     * Returns the time of the winning write.
+     *
+     * @param writes concurrent writes
+     * @return its time, {@link HybridTimestamp#ZERO} if there is none
+     */
+    public static HybridTimestamp latest(DotFun<? extends Stamped<?>> writes) {
         int newest = newest(writes);
-        return newest < 0 ? 0 : writes.value(newest).time().packed();
+        return newest < 0 ? HybridTimestamp.ZERO : writes.value(newest).time();
     }
 
     /**

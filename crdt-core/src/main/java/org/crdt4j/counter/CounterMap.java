@@ -4,7 +4,6 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,6 +23,7 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,8 +96,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
      * @return the count, of any size; 0 if the key is absent
      */
     public BigInteger bigValue(Object key) {
-        CountStore counts = store().get(key);
-        return counts == null ? BigInteger.ZERO : counts.sum();
+        return sumOf(store().get(key));
     }
 
     /**
@@ -241,9 +240,9 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
 
     private void reportKey(K key, @Nullable CountStore before, CountStore after) {
         if (isObserved()) {
-            Changes<K> changes = new Changes<>();
-            changes.put(key, before, after);
-            report(changes.get());
+            MapChange.Collector<K, ValueChange<BigInteger>> changes = new MapChange.Collector<>();
+            compare(key, before, after, changes);
+            report(changes.change());
         }
     }
 
@@ -252,9 +251,10 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         if (!isObserved()) {
             return mine.join(theirs, scope);
         }
-        Changes<K> changes = new Changes<>();
-        DotMap<K, CountStore> joined = mine.join(theirs, scope, changes::put);
-        report(changes.get());
+        MapChange.Collector<K, ValueChange<BigInteger>> changes = new MapChange.Collector<>();
+        DotMap<K, CountStore> joined =
+                mine.join(theirs, scope, (key, before, after) -> compare(key, before, after, changes));
+        report(changes.change());
         return joined;
     }
 
@@ -267,11 +267,9 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     @Override
     public @Nullable MapChange<K, ValueChange<BigInteger>> change(
             DotMap<K, CountStore> before, DotMap<K, CountStore> after) {
-        Changes<K> changes = new Changes<>();
-        Set<K> keys = new HashSet<>(before.keys());
-        keys.addAll(after.keys());
-        keys.forEach(key -> changes.put(key, before.get(key), after.get(key)));
-        return changes.get();
+        MapChange.Collector<K, ValueChange<BigInteger>> changes = new MapChange.Collector<>();
+        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        return changes.change();
     }
 
     @Override
@@ -288,32 +286,18 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         return smaller;
     }
 
-    /** Collects the changes of single keys. */
-    private static final class Changes<K> {
-
-        private final Map<K, ValueChange<BigInteger>> added = new HashMap<>();
-        private final Map<K, ValueChange<BigInteger>> updated = new HashMap<>();
-        private final Map<K, ValueChange<BigInteger>> removed = new HashMap<>();
-
-        void put(K key, @Nullable CountStore before, @Nullable CountStore after) {
-            boolean was = isThere(before);
-            boolean is = isThere(after);
-            ValueChange<BigInteger> change = new ValueChange<>(sumOf(before), sumOf(after));
-            if (was != is) {
-                (is ? added : removed).put(key, change);
-            } else if (!change.before().equals(change.after())) {
-                updated.put(key, change);
-            }
+    private void compare(
+            K key,
+            @Nullable CountStore before,
+            @Nullable CountStore after,
+            MapChange.Collector<K, ValueChange<BigInteger>> changes) {
+        ValueChange<BigInteger> change = new ValueChange<>(sumOf(before), sumOf(after));
+        if (isThere(before) != isThere(after) || !change.before().equals(change.after())) {
+            changes.put(key, isThere(before), isThere(after), change);
         }
+    }
 
-        private static BigInteger sumOf(@Nullable CountStore counts) {
-            return counts == null ? BigInteger.ZERO : counts.sum();
-        }
-
-        @Nullable
-        MapChange<K, ValueChange<BigInteger>> get() {
-            MapChange<K, ValueChange<BigInteger>> change = new MapChange<>(added, updated, removed);
-            return change.isEmpty() ? null : change;
-        }
+    private static BigInteger sumOf(@Nullable CountStore counts) {
+        return counts == null ? BigInteger.ZERO : counts.sum();
     }
 }

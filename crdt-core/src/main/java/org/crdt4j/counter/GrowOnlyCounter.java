@@ -2,15 +2,14 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
-import java.util.Objects;
-import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A counter that only grows (G-counter).
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger>> {
+public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInteger>> {
 
     /* Only the replica itself raises its number, so the maximum is the newest, and the join loses nothing. */
 
@@ -31,7 +30,6 @@ public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger
             new LatticeType<>("grow-only-counter", Tally.empty(), GrowOnlyCounter::new, Tally.format());
 
     private final OwnCounts counts;
-    private @Nullable Consumer<? super ValueChange<BigInteger>> observer;
 
     /**
      * Creates a counter at 0.
@@ -39,7 +37,11 @@ public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger
      * @param replicaContext the identity, clock and context of its replica
      */
     public GrowOnlyCounter(ReplicaContext replicaContext) {
-        counts = new OwnCounts(replicaContext.replica(), 1);
+        this(replicaContext.replica());
+    }
+
+    private GrowOnlyCounter(ReplicaId replica) {
+        counts = new OwnCounts(replica, 1);
     }
 
     /**
@@ -94,29 +96,24 @@ public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger
         if (amount < 0) {
             throw new IllegalArgumentException("a grow-only counter cannot count " + amount + ": use a PnCounter");
         }
-        BigInteger before = observer == null ? BigInteger.ZERO : bigValue();
+        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         long raised = counts.add(0, amount);
         if (amount == 0) {
             return Tally.empty();
         }
-        if (observer != null) {
-            report(before);
-        }
-        return Tally.of(counts.replica(), raised);
+        report(before);
+        return collect(Tally.of(counts.replica(), raised));
     }
 
     private void report(BigInteger before) {
-        if (observer != null) {
-            BigInteger after = bigValue();
-            if (!before.equals(after)) {
-                observer.accept(new ValueChange<>(before, after));
-            }
+        if (hasObserver()) {
+            notifyObserver(ValueChange.between(before, bigValue()));
         }
     }
 
     @Override
     public boolean join(Tally delta) {
-        BigInteger before = observer == null ? BigInteger.ZERO : bigValue();
+        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         boolean grew = delta.joinInto(counts.all());
         report(before);
         return grew;
@@ -124,10 +121,7 @@ public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger
 
     @Override
     public Tally inOneDelta(Runnable mutators) {
-        long before = counts.own(0);
-        mutators.run();
-        long after = counts.own(0);
-        return after == before ? Tally.empty() : Tally.of(counts.replica(), after);
+        return super.inOneDelta(mutators);
     }
 
     @Override
@@ -135,37 +129,19 @@ public final class GrowOnlyCounter implements Crdt<Tally, ValueChange<BigInteger
         return Tally.of(counts.all().snapshot());
     }
 
-    /** Returns the whole state, since increments have no dots that tell old from new. */
     @Override
     public Tally deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state();
-    }
-
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
+        return super.deltaSince(seen);
     }
 
     @Override
-    public void observe(@Nullable Consumer<? super ValueChange<BigInteger>> newObserver) {
-        observer = newObserver;
+    protected Crdt<Tally, ?> newEmpty() {
+        return new GrowOnlyCounter(counts.replica());
     }
 
     @Override
     public void checkInvariants() {
         counts.checkInvariants();
-    }
-
-    @Override
-    public boolean equals(Object object) {
-        return object instanceof GrowOnlyCounter other && state().equals(other.state());
-    }
-
-    @Override
-    public int hashCode() {
-        return state().hashCode();
     }
 
     @Override

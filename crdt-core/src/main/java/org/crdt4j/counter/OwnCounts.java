@@ -27,7 +27,7 @@ final class OwnCounts {
     }
 
     /** Returns the total of this replica. */
-    long own(int column) {
+    private long own(int column) {
         int row = ownRow();
         return row < 0 ? 0 : counts.value(row, column);
     }

@@ -4,12 +4,12 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigInteger>> {
+public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<BigInteger>> {
 
     /* Two grow-only counters, one for increments and one for decrements, which join independently. Only the replica itself raises its
      * numbers, so the maximum is the newest. */
@@ -44,7 +44,6 @@ public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigI
             new LatticeType<>("pn-counter", Tallies.EMPTY, PnCounter::new, Tallies.FORMAT);
 
     private final OwnCounts counts;
-    private @Nullable Consumer<? super ValueChange<BigInteger>> observer;
 
     /**
      * Creates a counter at 0.
@@ -52,7 +51,11 @@ public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigI
      * @param replicaContext the identity, clock and context of its replica
      */
     public PnCounter(ReplicaContext replicaContext) {
-        counts = new OwnCounts(replicaContext.replica(), 2);
+        this(replicaContext.replica());
+    }
+
+    private PnCounter(ReplicaId replica) {
+        counts = new OwnCounts(replica, 2);
     }
 
     /**
@@ -137,29 +140,24 @@ public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigI
     }
 
     private Tallies count(int column, long amount) {
-        BigInteger before = observer == null ? BigInteger.ZERO : bigValue();
+        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         long raised = counts.add(column, amount);
         if (amount == 0) {
             return Tallies.EMPTY;
         }
-        if (observer != null) {
-            report(before);
-        }
-        return new Tallies(counts.replica(), column == UP ? raised : 0, column == UP ? 0 : raised, null);
+        report(before);
+        return collect(new Tallies(counts.replica(), column == UP ? raised : 0, column == UP ? 0 : raised, null));
     }
 
     private void report(BigInteger before) {
-        if (observer != null) {
-            BigInteger after = bigValue();
-            if (!before.equals(after)) {
-                observer.accept(new ValueChange<>(before, after));
-            }
+        if (hasObserver()) {
+            notifyObserver(ValueChange.between(before, bigValue()));
         }
     }
 
     @Override
     public boolean join(Tallies delta) {
-        BigInteger before = observer == null ? BigInteger.ZERO : bigValue();
+        BigInteger before = hasObserver() ? bigValue() : BigInteger.ZERO;
         boolean grew = delta.joinInto(counts.all());
         report(before);
         return grew;
@@ -167,12 +165,7 @@ public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigI
 
     @Override
     public Tallies inOneDelta(Runnable mutators) {
-        long up = counts.own(UP);
-        long down = counts.own(DOWN);
-        mutators.run();
-        long newUp = counts.own(UP) == up ? 0 : counts.own(UP);
-        long newDown = counts.own(DOWN) == down ? 0 : counts.own(DOWN);
-        return newUp == 0 && newDown == 0 ? Tallies.EMPTY : new Tallies(counts.replica(), newUp, newDown, null);
+        return super.inOneDelta(mutators);
     }
 
     @Override
@@ -180,37 +173,19 @@ public final class PnCounter implements Crdt<PnCounter.Tallies, ValueChange<BigI
         return Tallies.of(counts.all().snapshot());
     }
 
-    /** Returns the whole state, since increments have no dots that tell old from new. */
     @Override
     public Tallies deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state();
-    }
-
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
+        return super.deltaSince(seen);
     }
 
     @Override
-    public void observe(@Nullable Consumer<? super ValueChange<BigInteger>> newObserver) {
-        observer = newObserver;
+    protected Crdt<Tallies, ?> newEmpty() {
+        return new PnCounter(counts.replica());
     }
 
     @Override
     public void checkInvariants() {
         counts.checkInvariants();
-    }
-
-    @Override
-    public boolean equals(Object object) {
-        return object instanceof PnCounter other && state().equals(other.state());
-    }
-
-    @Override
-    public int hashCode() {
-        return state().hashCode();
     }
 
     @Override

@@ -14,13 +14,10 @@ import org.crdt4j.causality.DotStore;
  * @param <C> its change reports
  */
 public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
-        implements CrdtType<T, Causal<S>, C> {
+        extends TypeDescriptor<Causal<S>, Causal<S>> implements CrdtType<T, Causal<S>, C> {
 
-    private final String name;
-    private final S bottom;
     private final BiFunction<ReplicaContext, S, T> over;
     private final WireFormat<S> storeFormat;
-    private final WireFormat<Causal<S>> format;
 
     /**
      * Creates a causal type.
@@ -49,21 +46,14 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
             BiFunction<ReplicaContext, S, T> over,
             WireFormat<S> storeFormat,
             WireFormat<Causal<S>> format) {
-        this.name = Objects.requireNonNull(name, "name");
-        this.bottom = Objects.requireNonNull(bottom, "bottom");
+        super(name, new Causal<>(Objects.requireNonNull(bottom, "bottom"), CausalContext.empty()), format);
         this.over = Objects.requireNonNull(over, "over");
         this.storeFormat = Objects.requireNonNull(storeFormat, "storeFormat");
-        this.format = Objects.requireNonNull(format, "format");
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 
     @Override
     public T create(ReplicaContext replicaContext) {
-        return over.apply(replicaContext, bottom);
+        return over.apply(replicaContext, bottomStore());
     }
 
     /**
@@ -79,7 +69,7 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
 
     @Override
     public Causal<S> bottom() {
-        return new Causal<>(bottom, CausalContext.empty());
+        return super.bottom();
     }
 
     /**
@@ -88,12 +78,7 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
      * @return the bottom of the stores
      */
     public S bottomStore() {
-        return bottom;
-    }
-
-    @Override
-    public WireFormat<Causal<S>> format() {
-        return format;
+        return bottom().store();
     }
 
     /**
@@ -103,10 +88,5 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
      */
     public WireFormat<S> storeFormat() {
         return storeFormat;
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

@@ -230,7 +230,7 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
 
         @Override
         public HybridTimestamp nextTimestamp(HybridTimestamp seen) {
-            forgottenUntil = seen.compareTo(forgottenUntil) > 0 ? seen : forgottenUntil;
+            forgottenUntil = forgottenUntil.max(seen);
             return forgottenUntil.next();
         }
     }

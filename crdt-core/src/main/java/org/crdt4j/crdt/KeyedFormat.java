@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.crdt4j.internal.Collisions;
 
 /** The formats of plain sets and maps. Keys are written in the order of their bytes. */
@@ -19,11 +18,18 @@ final class KeyedFormat {
 
     private KeyedFormat() {}
 
-    private static <K> List<K> ordered(Collection<K> keys, WireOutput out) {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Encoded<K>(K key, byte[] bytes) {}
+
+    private static <K> Collection<K> ordered(Collection<K> keys, WireOutput out) {
+        if (keys.size() <= 1) {
+            return keys;
+        }
         Collisions.check(keys);
-        Map<byte[], K> byBytes = new TreeMap<>(Arrays::compareUnsigned);
-        keys.forEach(key -> byBytes.put(out.keyBytes(key), key));
-        return List.copyOf(byBytes.values());
+        List<Encoded<K>> encoded = new ArrayList<>(keys.size());
+        keys.forEach(key -> encoded.add(new Encoded<>(key, out.keyBytes(key))));
+        encoded.sort((one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
+        return encoded.stream().map(Encoded::key).toList();
     }
 
     @SuppressWarnings("unchecked")
@@ -61,7 +67,7 @@ final class KeyedFormat {
             @Override
             public void write(Map<K, V> map, WireOutput out) {
                 out.writeSize(map.size());
-                List<K> keys = ordered(map.keySet(), out);
+                Collection<K> keys = ordered(map.keySet(), out);
                 keys.forEach(out::writeKey);
                 for (K key : keys) {
                     values.write(Objects.requireNonNull(map.get(key)), out);

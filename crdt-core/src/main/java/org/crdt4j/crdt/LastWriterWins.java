@@ -19,7 +19,8 @@ import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule of all last-writer-wins types: among concurrent writes the greatest wins, compared by time, then replica, then event number.
+ * The deltas and change reports of all last-writer-wins types. Among concurrent writes the greatest wins, compared by time, then replica,
+ * then event number; see {@link TimedWrites#overrules}.
  *
  * <p>A write without a value is a removal. It competes like any other write.
  */
@@ -44,10 +45,7 @@ public final class LastWriterWins {
      * @return its time, {@link HybridTimestamp#ZERO} if there is none
      */
     public static HybridTimestamp latest(@Nullable DotFun<? extends Stamped<?>> writes) {
-        int newest = writes == null ? -1 : newest(writes);
-        return writes == null || newest < 0
-                ? HybridTimestamp.ZERO
-                : writes.value(newest).time();
+        return writes == null ? HybridTimestamp.ZERO : TimedWrites.latest(writes);
     }
 
     /**
@@ -58,10 +56,7 @@ public final class LastWriterWins {
      * @return the value of the greatest write, empty if there is none or if it is a removal
      */
     public static <V> Optional<V> value(@Nullable DotFun<Stamped<V>> writes) {
-        int newest = writes == null ? -1 : newest(writes);
-        return writes == null || newest < 0
-                ? Optional.empty()
-                : Optional.ofNullable(writes.value(newest).value());
+        return writes == null ? Optional.empty() : Optional.ofNullable(TimedWrites.value(writes));
     }
 
     /**
@@ -89,12 +84,10 @@ public final class LastWriterWins {
      */
     public static <V> DotFun<Stamped<V>> write(@Nullable DotFun<Stamped<V>> before, Dot dot, Stamped<V> write) {
         int newest = before == null ? -1 : newest(before);
-        if (before == null || newest < 0) {
+        if (before == null || newest < 0 || TimedWrites.overrules(dot, write, before, newest)) {
             return DotFun.of(dot, write);
         }
-        int byTime = write.time().compareTo(before.value(newest).time());
-        boolean wins = byTime != 0 ? byTime > 0 : dot.compareTo(before.dot(newest)) > 0;
-        return wins ? DotFun.of(dot, write) : DotFun.of(before.dot(newest), before.value(newest));
+        return DotFun.of(before.dot(newest), before.value(newest));
     }
 
     /**
@@ -163,8 +156,7 @@ public final class LastWriterWins {
     public static <V> HybridTimestamp latest(Collection<DotFun<Stamped<V>>> gone) {
         HybridTimestamp latest = HybridTimestamp.ZERO;
         for (DotFun<Stamped<V>> writes : gone) {
-            HybridTimestamp time = latest(writes);
-            latest = time.compareTo(latest) > 0 ? time : latest;
+            latest = latest.max(latest(writes));
         }
         return latest;
     }
@@ -186,16 +178,16 @@ public final class LastWriterWins {
         List<V> overruled = new ArrayList<>();
         for (int index = 0; index < now.size(); index++) {
             V value = now.value(index).value();
-            boolean lost = index != newest && isNews(now.dot(index), old, oldNewest);
+            boolean lost = index != newest && isNewlyLost(now.dot(index), old, oldNewest);
             if (lost && value != null) {
                 overruled.add(value);
             }
         }
-        return change(value(old), value(now), overruled);
+        return RegisterChange.between(value(old), value(now), overruled);
     }
 
     /* A losing write is reported if it has just arrived, or if it was the winner before. */
-    private static boolean isNews(Dot dot, DotFun<?> old, int oldNewest) {
+    private static boolean isNewlyLost(Dot dot, DotFun<?> old, int oldNewest) {
         for (int index = 0; index < old.size(); index++) {
             if (old.dot(index).equals(dot)) {
                 return index == oldNewest;
@@ -217,11 +209,7 @@ public final class LastWriterWins {
     public static <V> @Nullable RegisterChange<V> changeByWrite(
             @Nullable DotFun<Stamped<V>> before, DotFun<Stamped<V>> after, @Nullable V written, Dot dot) {
         boolean lost = written != null && !after.dot(0).equals(dot);
-        return change(value(before), value(after), lost ? List.of(written) : List.of());
-    }
-
-    private static <V> @Nullable RegisterChange<V> change(Optional<V> before, Optional<V> after, List<V> overruled) {
-        return before.equals(after) && overruled.isEmpty() ? null : new RegisterChange<>(before, after, overruled);
+        return RegisterChange.between(value(before), value(after), lost ? List.of(written) : List.of());
     }
 
     /**

@@ -2,11 +2,9 @@
 package org.crdt4j.crdt;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -18,6 +16,7 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +142,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
                 return commit(changed, delta);
             }
         }
-        return writeAndTell(key, replicaContext().nextTimestamp(LastWriterWins.latest(store().get(key))), value);
+        return writeAndReport(key, replicaContext().nextTimestamp(LastWriterWins.latest(store().get(key))), value);
     }
 
     /**
@@ -167,10 +166,10 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
                 return commit(changed, delta);
             }
         }
-        return writeAndTell(key, time, value);
+        return writeAndReport(key, time, value);
     }
 
-    private Causal<DotMap<K, DotFun<Stamped<V>>>> writeAndTell(K key, HybridTimestamp time, @Nullable V value) {
+    private Causal<DotMap<K, DotFun<Stamped<V>>>> writeAndReport(K key, HybridTimestamp time, @Nullable V value) {
         DotFun<Stamped<V>> before = store().get(key);
         Stamped<V> write = new Stamped<>(time, value);
         Dot dot = replicaContext().nextDot();
@@ -232,7 +231,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
             return inOneDelta(() -> {});
         }
         DotMap<K, DotFun<Stamped<V>>> changed = store().put(key, DotFun.empty(), owner());
-        passBy(TimedWrites.takeGone(changed));
+        advanceClock(TimedWrites.takeGone(changed));
         return commit(
                 changed, DotMap.touching(key, DotFun.empty()), dotsOf(seen).snapshot());
     }
@@ -246,12 +245,12 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     @Override
     protected final DotMap<K, DotFun<Stamped<V>>> join(
             DotMap<K, DotFun<Stamped<V>>> mine, DotMap<K, DotFun<Stamped<V>>> theirs, JoinScope scope) {
-        DotMap<K, DotFun<Stamped<V>>> joined = hears() ? joinAndTell(mine, theirs, scope) : mine.join(theirs, scope);
-        passBy(TimedWrites.takeGone(joined));
+        DotMap<K, DotFun<Stamped<V>>> joined = hears() ? joinAndReport(mine, theirs, scope) : mine.join(theirs, scope);
+        advanceClock(TimedWrites.takeGone(joined));
         return joined;
     }
 
-    private DotMap<K, DotFun<Stamped<V>>> joinAndTell(
+    private DotMap<K, DotFun<Stamped<V>>> joinAndReport(
             DotMap<K, DotFun<Stamped<V>>> mine, DotMap<K, DotFun<Stamped<V>>> theirs, JoinScope scope) {
         boolean observed = isObserved();
         Changes<K, V, C> changes = changes();
@@ -268,9 +267,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     @Override
     public final @Nullable C change(DotMap<K, DotFun<Stamped<V>>> before, DotMap<K, DotFun<Stamped<V>>> after) {
         Changes<K, V, C> changes = changes();
-        Set<K> keys = new HashSet<>(before.keys());
-        keys.addAll(after.keys());
-        keys.forEach(key -> changes.put(key, before.get(key), after.get(key)));
+        Sets.union(before.keys(), after.keys()).forEach(key -> changes.put(key, before.get(key), after.get(key)));
         return changes.change();
     }
 
@@ -286,7 +283,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         if (gone.isEmpty()) {
             return present;
         }
-        passBy(LastWriterWins.latest(gone.values()).packed());
+        advanceClock(LastWriterWins.latest(gone.values()).packed());
         /* A clock does not pass a time that is too far ahead. Such a removal stays until the time has come. */
         HybridTimestamp now = replicaContext().nextTimestamp(HybridTimestamp.ZERO);
         gone.values().removeIf(writes -> LastWriterWins.latest(writes).compareTo(now) >= 0);
@@ -295,13 +292,12 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
             smaller = smaller.put(key, DotFun.empty(), editor);
         }
         TimedWrites.takeGone(smaller);
-        HybridTimestamp latest = LastWriterWins.latest(gone.values());
-        forgottenUntil = latest.compareTo(forgottenUntil) > 0 ? latest : forgottenUntil;
+        forgottenUntil = forgottenUntil.max(LastWriterWins.latest(gone.values()));
         return smaller;
     }
 
     /* advances the clock past the time of removed writes, if there are any */
-    private void passBy(long latest) {
+    private void advanceClock(long latest) {
         if (latest != 0) {
             replicaContext().nextTime(latest);
         }

@@ -2,25 +2,18 @@
 package org.crdt4j.crdt;
 
 import java.util.Objects;
-import java.util.function.Consumer;
-import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of the types without dots: the state is itself a delta, and only grows.
+ * Base class of the types without dots whose state is an immutable value: the join of all deltas, local and received.
  *
  * @param <D> its deltas; {@code join} must return the object it is called on if the other delta adds nothing
  * @param <C> its change reports
  */
-public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
-
-    /* The state is the join of all deltas, local and received. collected is the join of the deltas made inside inOneDelta, and null outside
-     * of it. */
+public abstract class LatticeCrdt<D extends Delta<D>, C> extends DotlessCrdt<D, C> {
 
     private final D bottom;
     private D state;
-    private @Nullable D collected;
-    private @Nullable Consumer<? super C> observer;
 
     /**
      * Creates an empty live object.
@@ -44,19 +37,12 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
      * @return the same delta, even if this replica already had all of it: others may not have it
      */
     protected final D commit(D delta) {
-        grow(delta);
-        if (collected != null) {
-            collected = collected.join(delta);
-        }
-        return delta;
+        join(delta);
+        return collect(delta);
     }
 
     @Override
     public final boolean join(D delta) {
-        return grow(delta);
-    }
-
-    private boolean grow(D delta) {
         D before = state;
         D joined = before.join(delta);
         if (joined == before) {
@@ -64,11 +50,8 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
         }
         state = joined;
         grown();
-        if (observer != null) {
-            C change = change(before, joined);
-            if (change != null) {
-                observer.accept(change);
-            }
+        if (hasObserver()) {
+            notifyObserver(change(before, joined));
         }
         return true;
     }
@@ -86,48 +69,20 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     protected abstract @Nullable C change(D before, D after);
 
     @Override
-    public final D inOneDelta(Runnable mutators) {
-        D outer = collected;
-        collected = bottom;
-        try {
-            mutators.run();
-            return collected;
-        } finally {
-            collected = outer == null ? null : outer.join(collected);
-        }
-    }
+    protected final Crdt<D, ?> newEmpty() {
+        return new LatticeCrdt<D, C>(bottom) {
+            @Override
+            public Object value() {
+                return state();
+            }
 
-    /** Returns the whole state, since there are no dots that tell old from new. */
-    @Override
-    public final D deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state;
-    }
+            @Override
+            protected @Nullable C change(D before, D after) {
+                return null;
+            }
 
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public final void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
-    }
-
-    @Override
-    public final void observe(@Nullable Consumer<? super C> newObserver) {
-        observer = newObserver;
-    }
-
-    /** Equal if the states are equal. */
-    @Override
-    public final boolean equals(Object object) {
-        return object instanceof LatticeCrdt<?, ?> other && state.equals(other.state);
-    }
-
-    @Override
-    public final int hashCode() {
-        return state.hashCode();
-    }
-
-    @Override
-    public String toString() {
-        return getClass().getSimpleName() + "[" + value() + "]";
+            @Override
+            public void checkInvariants() {}
+        };
     }
 }

@@ -11,12 +11,10 @@ import java.util.function.Function;
  * @param <D> its deltas
  * @param <C> its change reports
  */
-public final class LatticeType<T extends Crdt<D, C>, D extends Delta<D>, C> implements CrdtType<T, D, C> {
+public final class LatticeType<T extends Crdt<D, C>, D extends Delta<D>, C> extends TypeDescriptor<D, D>
+        implements CrdtType<T, D, C> {
 
-    private final String name;
-    private final D bottom;
     private final Function<ReplicaContext, T> factory;
-    private final WireFormat<D> format;
 
     /**
      * Creates a type.
@@ -27,34 +25,12 @@ public final class LatticeType<T extends Crdt<D, C>, D extends Delta<D>, C> impl
      * @param format how its deltas are written
      */
     public LatticeType(String name, D bottom, Function<ReplicaContext, T> factory, WireFormat<D> format) {
-        this.name = Objects.requireNonNull(name, "name");
-        this.bottom = Objects.requireNonNull(bottom, "bottom");
+        super(name, bottom, format);
         this.factory = Objects.requireNonNull(factory, "factory");
-        this.format = Objects.requireNonNull(format, "format");
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 
     @Override
     public T create(ReplicaContext replicaContext) {
         return factory.apply(replicaContext);
-    }
-
-    @Override
-    public D bottom() {
-        return bottom;
-    }
-
-    @Override
-    public WireFormat<D> format() {
-        return format;
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change of a map.
@@ -34,5 +36,46 @@ public record MapChange<K, C>(Map<K, C> added, Map<K, C> updated, Map<K, C> remo
      */
     public boolean isEmpty() {
         return added.isEmpty() && updated.isEmpty() && removed.isEmpty();
+    }
+
+    /**
+     * Collects the changed keys of a map into one report.
+     *
+     * @param <K> the keys
+     * @param <C> the change of a single key
+     */
+    public static final class Collector<K, C> {
+
+        private final Map<K, C> added = new HashMap<>();
+        private final Map<K, C> updated = new HashMap<>();
+        private final Map<K, C> removed = new HashMap<>();
+
+        /** Creates an empty collector. */
+        public Collector() {}
+
+        /**
+         * Adds the change of a key, at most one for each key. Ignores a key that is absent before and after.
+         *
+         * @param key the key
+         * @param was whether it was present before
+         * @param is whether it is present now
+         * @param change its change
+         */
+        public void put(K key, boolean was, boolean is, C change) {
+            if (was || is) {
+                (was && is ? updated : is ? added : removed).put(key, change);
+            }
+        }
+
+        /**
+         * Returns the report.
+         *
+         * @return what changed, null if nothing did
+         */
+        public @Nullable MapChange<K, C> change() {
+            return added.isEmpty() && updated.isEmpty() && removed.isEmpty()
+                    ? null
+                    : new MapChange<>(added, updated, removed);
+        }
     }
 }

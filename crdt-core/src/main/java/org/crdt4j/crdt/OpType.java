@@ -11,12 +11,9 @@ import java.util.function.Supplier;
  * @param <O> its operations
  * @param <S> its states
  */
-public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
+public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> extends TypeDescriptor<S, O> {
 
-    private final String name;
-    private final S bottom;
     private final Supplier<T> factory;
-    private final WireFormat<O> format;
     private final WireFormat<S> stateFormat;
 
     /**
@@ -29,20 +26,22 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
      * @param stateFormat how its states are written
      */
     public OpType(String name, S bottom, Supplier<T> factory, WireFormat<O> format, WireFormat<S> stateFormat) {
-        this.name = Objects.requireNonNull(name, "name");
-        this.bottom = Objects.requireNonNull(bottom, "bottom");
+        super(name, bottom, format);
         this.factory = Objects.requireNonNull(factory, "factory");
-        this.format = Objects.requireNonNull(format, "format");
+
         this.stateFormat = Objects.requireNonNull(stateFormat, "stateFormat");
     }
 
     /**
-     * Returns the name used in messages and files.
+     * Creates a type whose states are those of a state-based type, see {@link KernelCrdt}.
      *
-     * @return the name, for instance {@code op-add-wins-set}
+     * @param name its name in messages and files; it never changes
+     * @param kernel the state-based type
+     * @param factory creates a live object without any operation
+     * @param format how its operations are written
      */
-    public String name() {
-        return name;
+    public OpType(String name, CrdtType<?, S, ?> kernel, Supplier<T> factory, WireFormat<O> format) {
+        this(name, kernel.bottom(), factory, format, kernel.format());
     }
 
     /**
@@ -55,34 +54,11 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
     }
 
     /**
-     * Returns the state before any operation.
-     *
-     * @return the bottom
-     */
-    public S bottom() {
-        return bottom;
-    }
-
-    /**
-     * Returns the format of the operations.
-     *
-     * @return the format
-     */
-    public WireFormat<O> format() {
-        return format;
-    }
-
-    /**
      * Returns the format of the states.
      *
      * @return the format
      */
     public WireFormat<S> stateFormat() {
         return stateFormat;
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

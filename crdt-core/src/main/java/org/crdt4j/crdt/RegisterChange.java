@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +27,19 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
     }
 
     /**
+     * Returns the change from one value to another, if there is anything to report.
+     *
+     * @param <V> the value
+     * @param before the value before, empty if there was none
+     * @param after the value after, empty if there is none
+     * @param overruled values that lost to a concurrent write
+     * @return the change, null if the values are equal and no write was overruled
+     */
+    public static <V> @Nullable RegisterChange<V> between(Optional<V> before, Optional<V> after, List<V> overruled) {
+        return before.equals(after) && overruled.isEmpty() ? null : new RegisterChange<>(before, after, overruled);
+    }
+
+    /**
      * Collects the changed registers of a map into one report.
      *
      * @param <K> the keys
@@ -36,9 +47,7 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
      */
     public static final class Collector<K, V> {
 
-        private final Map<K, RegisterChange<V>> added = new HashMap<>();
-        private final Map<K, RegisterChange<V>> updated = new HashMap<>();
-        private final Map<K, RegisterChange<V>> removed = new HashMap<>();
+        private final MapChange.Collector<K, RegisterChange<V>> changes = new MapChange.Collector<>();
 
         /** Creates an empty collector. */
         public Collector() {}
@@ -51,12 +60,9 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
          * @param change the change, or null if there is none
          */
         public void put(K key, @Nullable RegisterChange<V> change) {
-            if (change == null || (change.before().isEmpty() && change.after().isEmpty())) {
-                return;
+            if (change != null) {
+                changes.put(key, change.before().isPresent(), change.after().isPresent(), change);
             }
-            boolean was = change.before().isPresent();
-            boolean is = change.after().isPresent();
-            (was && is ? updated : is ? added : removed).put(key, change);
         }
 
         /**
@@ -65,9 +71,7 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
          * @return what changed, null if nothing did
          */
         public @Nullable MapChange<K, RegisterChange<V>> change() {
-            return added.isEmpty() && updated.isEmpty() && removed.isEmpty()
-                    ? null
-                    : new MapChange<>(added, updated, removed);
+            return changes.change();
         }
     }
 }

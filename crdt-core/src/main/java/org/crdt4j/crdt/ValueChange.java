@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The change of a value.
  *
@@ -8,4 +10,17 @@ package org.crdt4j.crdt;
  * @param before the value before
  * @param after the value after
  */
-public record ValueChange<V>(V before, V after) {}
+public record ValueChange<V>(V before, V after) {
+
+    /**
+     * Returns the change from one value to another, if they differ.
+     *
+     * @param <V> the value
+     * @param before the value before
+     * @param after the value after
+     * @return the change, null if the values are equal
+     */
+    public static <V> @Nullable ValueChange<V> between(V before, V after) {
+        return before.equals(after) ? null : new ValueChange<>(before, after);
+    }
+}

@@ -240,7 +240,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             Dot dot,
             Stamped<Leased<V>> write) {
         RegisterChange.Collector<K, V> collector = new RegisterChange.Collector<>();
-        collector.put(key, change(shown(key, before), shown(key, after), List.of()));
+        collector.put(key, RegisterChange.between(shown(key, before), shown(key, after), List.of()));
         watch(key, after);
         return collector.change();
     }
@@ -288,7 +288,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                 next.expired = true;
                 if (was.isPresent() && isExpired(next.key, writes)) {
                     gone.add(next.key);
-                    changes.put(next.key, change(was, Optional.empty(), List.of()));
+                    changes.put(next.key, RegisterChange.between(was, Optional.empty(), List.of()));
                 }
             }
         }
@@ -316,7 +316,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             public void put(
                     K key, @Nullable DotFun<Stamped<Leased<V>>> before, @Nullable DotFun<Stamped<Leased<V>>> after) {
                 Optional<V> is = shown(key, after);
-                collector.put(key, ExpiringMap.change(shown(key, before), is, overruled(before, after, is)));
+                collector.put(key, RegisterChange.between(shown(key, before), is, overruled(before, after, is)));
             }
 
             @Override
@@ -329,10 +329,6 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     @Override
     protected void joined(K key, @Nullable DotFun<Stamped<Leased<V>>> after) {
         watch(key, after);
-    }
-
-    private static <V> @Nullable RegisterChange<V> change(Optional<V> was, Optional<V> is, List<V> overruled) {
-        return was.equals(is) && overruled.isEmpty() ? null : new RegisterChange<>(was, is, overruled);
     }
 
     /* a renewal that lost to another one with the same value is not reported as overruled */

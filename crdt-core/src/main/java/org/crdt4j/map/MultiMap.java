@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
-import java.util.AbstractSet;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,6 +18,8 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.LiveSet;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,22 +94,8 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
      * @return a read-only live view; empty while the key is absent
      */
     public Set<V> get(Object key) {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<V> iterator() {
-                return valuesOf(key).keys().iterator();
-            }
-
-            @Override
-            public int size() {
-                return valuesOf(key).size();
-            }
-
-            @Override
-            public boolean contains(Object value) {
-                return MultiMap.this.contains(key, value);
-            }
-        };
+        return new LiveSet<>(
+                () -> valuesOf(key).keys().iterator(), () -> valuesOf(key).size(), value -> contains(key, value));
     }
 
     private DotMap<V, DotSet> valuesOf(Object key) {
@@ -124,22 +109,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
      * @return a read-only live view
      */
     public Set<K> keys() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<K> iterator() {
-                return store().keys().iterator();
-            }
-
-            @Override
-            public int size() {
-                return store().size();
-            }
-
-            @Override
-            public boolean contains(Object key) {
-                return store().get(key) != null;
-            }
-        };
+        return new LiveSet<>(() -> store().keys().iterator(), () -> store().size(), key -> store().get(key) != null);
     }
 
     /**
@@ -196,8 +166,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
                 DotMap.touching(key, DotMap.touching(value, fresh)),
                 context.snapshot());
         if (before == null && isObserved()) {
-            Map<K, SetChange<V>> change = Map.of(key, new SetChange<>(Set.of(value), Set.of()));
-            report(new MapChange<>(isNewKey ? change : Map.of(), isNewKey ? Map.of() : change, Map.of()));
+            reportKey(key, !isNewKey, true, new SetChange<>(Set.of(value), Set.of()));
         }
         return delta;
     }
@@ -223,8 +192,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
                 DotMap.touching(key, DotMap.touching(value, DotSet.empty())),
                 dotsOf(before).snapshot());
         if (isObserved()) {
-            Map<K, SetChange<V>> change = Map.of(key, new SetChange<>(Set.of(), Set.of(value)));
-            report(new MapChange<>(Map.of(), isLast ? Map.of() : change, isLast ? change : Map.of()));
+            reportKey(key, true, !isLast, new SetChange<>(Set.of(), Set.of(value)));
         }
         return delta;
     }
@@ -246,7 +214,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
                 DotMap.touching(key, DotMap.empty()),
                 dotsOf(values).snapshot());
         if (isObserved()) {
-            report(new MapChange<>(Map.of(), Map.of(), Map.of(key, new SetChange<>(Set.of(), values.keys()))));
+            reportKey(key, true, false, new SetChange<>(Set.of(), values.keys()));
         }
         return delta;
     }
@@ -260,54 +228,43 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         return removeAll();
     }
 
+    private void reportKey(K key, boolean was, boolean is, SetChange<V> change) {
+        MapChange.Collector<K, SetChange<V>> changes = new MapChange.Collector<>();
+        changes.put(key, was, is, change);
+        report(changes.change());
+    }
+
     @Override
     protected DotMap<K, DotMap<V, DotSet>> join(
             DotMap<K, DotMap<V, DotSet>> mine, DotMap<K, DotMap<V, DotSet>> theirs, JoinScope scope) {
         if (!isObserved()) {
             return mine.join(theirs, scope);
         }
-        Changes<K, V> changes = new Changes<>();
-        DotMap<K, DotMap<V, DotSet>> joined = mine.join(theirs, scope, changes::put);
-        report(changes.get());
+        MapChange.Collector<K, SetChange<V>> changes = new MapChange.Collector<>();
+        DotMap<K, DotMap<V, DotSet>> joined =
+                mine.join(theirs, scope, (key, before, after) -> compare(key, before, after, changes));
+        report(changes.change());
         return joined;
     }
 
     @Override
     public @Nullable MapChange<K, SetChange<V>> change(
             DotMap<K, DotMap<V, DotSet>> before, DotMap<K, DotMap<V, DotSet>> after) {
-        Changes<K, V> changes = new Changes<>();
-        Set<K> keys = new HashSet<>(before.keys());
-        keys.addAll(after.keys());
-        keys.forEach(key -> changes.put(key, before.get(key), after.get(key)));
-        return changes.get();
+        MapChange.Collector<K, SetChange<V>> changes = new MapChange.Collector<>();
+        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        return changes.change();
     }
 
-    /** Collects the changes of single keys. */
-    private static final class Changes<K, V> {
-
-        private final Map<K, SetChange<V>> added = new HashMap<>();
-        private final Map<K, SetChange<V>> updated = new HashMap<>();
-        private final Map<K, SetChange<V>> removed = new HashMap<>();
-
-        void put(K key, @Nullable DotMap<V, DotSet> before, @Nullable DotMap<V, DotSet> after) {
-            Set<V> gone = keysOf(before);
-            Set<V> fresh = keysOf(after);
-            Map<K, SetChange<V>> kind = gone.isEmpty() ? added : fresh.isEmpty() ? removed : updated;
-            gone.removeAll(keysOf(after));
-            fresh.removeAll(keysOf(before));
-            if (!gone.isEmpty() || !fresh.isEmpty()) {
-                kind.put(key, new SetChange<>(fresh, gone));
-            }
-        }
-
-        private static <V> Set<V> keysOf(@Nullable DotMap<V, DotSet> values) {
-            return values == null ? new HashSet<>() : new HashSet<>(values.keys());
-        }
-
-        @Nullable
-        MapChange<K, SetChange<V>> get() {
-            MapChange<K, SetChange<V>> change = new MapChange<>(added, updated, removed);
-            return change.isEmpty() ? null : change;
+    private void compare(
+            K key,
+            @Nullable DotMap<V, DotSet> before,
+            @Nullable DotMap<V, DotSet> after,
+            MapChange.Collector<K, SetChange<V>> changes) {
+        Set<V> old = before == null ? Set.of() : before.keys();
+        Set<V> now = after == null ? Set.of() : after.keys();
+        if (!old.equals(now)) {
+            SetChange<V> change = new SetChange<>(Sets.difference(now, old), Sets.difference(old, now));
+            changes.put(key, !old.isEmpty(), !now.isEmpty(), change);
         }
     }
 }

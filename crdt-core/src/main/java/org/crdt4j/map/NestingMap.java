@@ -3,7 +3,6 @@ package org.crdt4j.map;
 
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,9 +234,9 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
 
     private void reportKey(K key, @Nullable KeyStore<S> before, @Nullable KeyStore<S> after) {
         if (isObserved()) {
-            Changes changes = new Changes();
-            changes.put(key, before, after);
-            report(changes.get());
+            MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
+            compare(key, before, after, changes);
+            report(reportOrNull(changes.change()));
         }
     }
 
@@ -246,9 +246,10 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         if (!isObserved()) {
             return mine.join(theirs, scope);
         }
-        Changes changes = new Changes();
-        DotMap<K, KeyStore<S>> joined = mine.join(theirs, scope, changes::put);
-        report(changes.get());
+        MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
+        DotMap<K, KeyStore<S>> joined =
+                mine.join(theirs, scope, (key, before, after) -> compare(key, before, after, changes));
+        report(reportOrNull(changes.change()));
         return joined;
     }
 
@@ -264,11 +265,9 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
 
     @Override
     public final @Nullable R change(DotMap<K, KeyStore<S>> before, DotMap<K, KeyStore<S>> after) {
-        Changes changes = new Changes();
-        Set<K> keys = new HashSet<>(before.keys());
-        keys.addAll(after.keys());
-        keys.forEach(key -> changes.put(key, before.get(key), after.get(key)));
-        return changes.get();
+        MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
+        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        return reportOrNull(changes.change());
     }
 
     @Override
@@ -286,35 +285,27 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return smaller;
     }
 
-    /* collects the changes of single keys; for an absent child, the change from or to the empty child */
-    private final class Changes {
-
-        private final Map<K, Optional<C>> added = new HashMap<>();
-        private final Map<K, Optional<C>> updated = new HashMap<>();
-        private final Map<K, Optional<C>> removed = new HashMap<>();
-
-        void put(K key, @Nullable KeyStore<S> before, @Nullable KeyStore<S> after) {
-            boolean was = isAlive(key, before);
-            boolean is = isAlive(key, after);
-            if (!was && !is) {
-                return;
-            }
-            CausalType<T, S, C> type = typeOf(key);
-            S old = was && before != null ? before.child() : type.bottomStore();
-            S now = is && after != null ? after.child() : type.bottomStore();
-            Optional<C> inside = Optional.ofNullable(child(key, now).change(old, now));
-            if (was != is) {
-                (is ? added : removed).put(key, inside);
-            } else if (inside.isPresent()) {
-                updated.put(key, inside);
-            }
+    /* For an absent child, the change is that from or to the empty child. */
+    private void compare(
+            K key,
+            @Nullable KeyStore<S> before,
+            @Nullable KeyStore<S> after,
+            MapChange.Collector<K, Optional<C>> changes) {
+        boolean was = isAlive(key, before);
+        boolean is = isAlive(key, after);
+        if (!was && !is) {
+            return;
         }
-
-        @Nullable
-        R get() {
-            return added.isEmpty() && updated.isEmpty() && removed.isEmpty()
-                    ? null
-                    : reportOf(new MapChange<>(added, updated, removed));
+        CausalType<T, S, C> type = typeOf(key);
+        S old = was && before != null ? before.child() : type.bottomStore();
+        S now = is && after != null ? after.child() : type.bottomStore();
+        Optional<C> inside = Optional.ofNullable(child(key, now).change(old, now));
+        if (was != is || inside.isPresent()) {
+            changes.put(key, was, is, inside);
         }
+    }
+
+    private @Nullable R reportOrNull(@Nullable MapChange<K, Optional<C>> change) {
+        return change == null ? null : reportOf(change);
     }
 }

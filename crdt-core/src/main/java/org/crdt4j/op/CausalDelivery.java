@@ -223,7 +223,7 @@ public final class CausalDelivery<O> {
     }
 
     private void noteTime(HybridTimestamp time) {
-        latest = time.compareTo(latest) > 0 ? time : latest;
+        latest = latest.max(time);
     }
 
     private void noteNamed(Origin<O> origin, long counter) {

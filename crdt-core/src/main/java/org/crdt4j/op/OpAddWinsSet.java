@@ -2,15 +2,12 @@
 package org.crdt4j.op;
 
 import java.util.Objects;
-import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.set.AddWinsSet;
@@ -34,14 +31,14 @@ import org.crdt4j.set.AddWinsSet;
  * @param <E> the elements
  */
 public final class OpAddWinsSet<E>
-        extends KernelCrdt<AddWinsSet<E>, Causal<DotMap<E, DotSet>>, SetChange<E>, OpAddWinsSet.Operation<E>> {
+        extends OpSet<E, AddWinsSet<E>, Causal<DotMap<E, DotSet>>, OpAddWinsSet.Operation<E>> {
 
     /* The dot of every operation, including a remove, is added to the context. So the context has no gaps if the delivery has none. */
 
     private static final OpType<OpAddWinsSet<Object>, Operation<Object>, Causal<DotMap<Object, DotSet>>> TYPE =
             new OpType<>(
                     "op-add-wins-set",
-                    AddWinsSet.type().bottom(),
+                    AddWinsSet.type(),
                     OpAddWinsSet::new,
                     OperationFormat.<Operation<Object>>none()
                             .with(
@@ -58,8 +55,7 @@ public final class OpAddWinsSet<E>
                                     WireFormat.dotSet(),
                                     Remove<Object>::observed,
                                     Remove<Object>::new)
-                            .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new),
-                    AddWinsSet.type().format());
+                            .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new));
 
     /** Creates an empty set. */
     public OpAddWinsSet() {
@@ -75,40 +71,6 @@ public final class OpAddWinsSet<E>
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpAddWinsSet<E>, Operation<E>, Causal<DotMap<E, DotSet>>> type() {
         return (OpType<OpAddWinsSet<E>, Operation<E>, Causal<DotMap<E, DotSet>>>) (OpType<?, ?, ?>) TYPE;
-    }
-
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
-    public boolean contains(Object element) {
-        return kernel().contains(element);
-    }
-
-    /**
-     * Returns the number of elements.
-     *
-     * @return how many there are
-     */
-    public int size() {
-        return kernel().size();
-    }
-
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
-    public Set<E> elements() {
-        return kernel().elements();
-    }
-
-    /** Returns the current elements. Takes O(1); the next effect then copies the set once. */
-    @Override
-    public Set<E> value() {
-        return kernel().value();
     }
 
     /**

@@ -49,7 +49,7 @@ public final class OpCausalLog<E>
 
     private static final OpType<OpCausalLog<Object>, Operation<Object>, Causal<LogStore<Object>>> TYPE = new OpType<>(
             "op-causal-log",
-            CausalLog.type().bottom(),
+            CausalLog.type(),
             OpCausalLog::new,
             OperationFormat.<Operation<Object>>none()
                     .with(
@@ -61,8 +61,7 @@ public final class OpCausalLog<E>
                             WireFormat.dotSet(),
                             Post<Object>::parents,
                             Post<Object>::new)
-                    .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new),
-            CausalLog.type().format());
+                    .with(Clear.class, WireFormat.context(), Clear<Object>::observed, Clear<Object>::new));
 
     /** Creates an empty log. */
     public OpCausalLog() {

@@ -4,7 +4,6 @@ package org.crdt4j.op;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,22 +207,16 @@ public final class OpCounterMap<K>
         if (observer == null) {
             return;
         }
-        Map<K, ValueChange<BigInteger>> added = new HashMap<>();
-        Map<K, ValueChange<BigInteger>> updated = new HashMap<>();
-        Map<K, ValueChange<BigInteger>> removed = new HashMap<>();
+        MapChange.Collector<K, ValueChange<BigInteger>> changes = new MapChange.Collector<>();
         for (K key : keys) {
-            BigInteger was = before.get(key);
-            BigInteger is = counts.get(key);
-            ValueChange<BigInteger> change =
-                    new ValueChange<>(was == null ? BigInteger.ZERO : was, is == null ? BigInteger.ZERO : is);
-            if (was == null || is == null) {
-                (is == null ? removed : added).put(key, change);
-            } else if (!was.equals(is)) {
-                updated.put(key, change);
+            if (!Objects.equals(before.get(key), counts.get(key))) {
+                ValueChange<BigInteger> change =
+                        new ValueChange<>(before.getOrDefault(key, BigInteger.ZERO), bigValue(key));
+                changes.put(key, before.containsKey(key), counts.containsKey(key), change);
             }
         }
-        MapChange<K, ValueChange<BigInteger>> change = new MapChange<>(added, updated, removed);
-        if (!change.isEmpty()) {
+        MapChange<K, ValueChange<BigInteger>> change = changes.change();
+        if (change != null) {
             observer.accept(change);
         }
     }
@@ -247,9 +241,7 @@ public final class OpCounterMap<K>
         joined.parts().forEach((replica, part) -> parts.put(replica, new Live<>(part)));
         counts.clear();
         counts.putAll(joined.totals());
-        Set<K> keys = new HashSet<>(before.keySet());
-        keys.addAll(counts.keySet());
-        report(before, keys);
+        report(before, Sets.union(before.keySet(), counts.keySet()));
         return true;
     }
 

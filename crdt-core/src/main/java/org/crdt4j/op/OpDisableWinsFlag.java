@@ -3,11 +3,8 @@ package org.crdt4j.op;
 
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RemoveWins;
-import org.crdt4j.crdt.Tagged;
-import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.flag.DisableWinsFlag;
 
 /**
@@ -24,15 +21,10 @@ import org.crdt4j.flag.DisableWinsFlag;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
  */
-public final class OpDisableWinsFlag
-        extends KernelCrdt<DisableWinsFlag, Causal<RemoveWins>, ValueChange<Boolean>, FlagOperation> {
+public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins> {
 
     private static final OpType<OpDisableWinsFlag, FlagOperation, Causal<RemoveWins>> TYPE = new OpType<>(
-            "op-disable-wins-flag",
-            DisableWinsFlag.type().bottom(),
-            OpDisableWinsFlag::new,
-            FlagOperation.format(),
-            DisableWinsFlag.type().format());
+            "op-disable-wins-flag", DisableWinsFlag.type(), OpDisableWinsFlag::new, FlagOperation.format());
 
     /** Creates a flag that is off. */
     public OpDisableWinsFlag() {
@@ -48,45 +40,8 @@ public final class OpDisableWinsFlag
         return TYPE;
     }
 
-    /**
-     * Returns whether the flag is on.
-     *
-     * @return whether it is
-     */
-    public boolean isEnabled() {
-        return kernel().isEnabled();
-    }
-
-    /** Returns whether the flag is on. */
     @Override
-    public Boolean value() {
-        return isEnabled();
-    }
-
-    /**
-     * Prepares to turn the flag on; a concurrent disable wins against this.
-     *
-     * @return the operation
-     */
-    public FlagOperation enable() {
-        return new FlagOperation(true, dotsIn(storeOf(kernel())));
-    }
-
-    /**
-     * Prepares to turn the flag off. Disabling a flag that is already off has an effect too: the flag then stays off in spite of a
-     * concurrent enable.
-     *
-     * @return the operation
-     */
-    public FlagOperation disable() {
-        return new FlagOperation(false, dotsIn(storeOf(kernel())));
-    }
-
-    @Override
-    protected Causal<RemoveWins> delta(Tagged<FlagOperation> tagged) {
-        Dot dot = tagged.dot();
-        FlagOperation operation = tagged.operation();
-        RemoveWins after = operation.isEnabling() ? RemoveWins.added(dot) : RemoveWins.removed(dot);
-        return new Causal<>(after, contextOf(operation.observed(), dot));
+    RemoveWins storeAfter(boolean isEnabling, Dot dot) {
+        return isEnabling ? RemoveWins.added(dot) : RemoveWins.removed(dot);
     }
 }

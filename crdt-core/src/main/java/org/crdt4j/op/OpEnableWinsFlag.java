@@ -4,10 +4,7 @@ package org.crdt4j.op;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.crdt.Tagged;
-import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.flag.EnableWinsFlag;
 
 /**
@@ -24,15 +21,10 @@ import org.crdt4j.flag.EnableWinsFlag;
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018; Brown et al., "Riak DT Map", 2014.
  */
-public final class OpEnableWinsFlag
-        extends KernelCrdt<EnableWinsFlag, Causal<DotSet>, ValueChange<Boolean>, FlagOperation> {
+public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> {
 
-    private static final OpType<OpEnableWinsFlag, FlagOperation, Causal<DotSet>> TYPE = new OpType<>(
-            "op-enable-wins-flag",
-            EnableWinsFlag.type().bottom(),
-            OpEnableWinsFlag::new,
-            FlagOperation.format(),
-            EnableWinsFlag.type().format());
+    private static final OpType<OpEnableWinsFlag, FlagOperation, Causal<DotSet>> TYPE =
+            new OpType<>("op-enable-wins-flag", EnableWinsFlag.type(), OpEnableWinsFlag::new, FlagOperation.format());
 
     /** Creates a flag that is off. */
     public OpEnableWinsFlag() {
@@ -48,45 +40,8 @@ public final class OpEnableWinsFlag
         return TYPE;
     }
 
-    /**
-     * Returns whether the flag is on.
-     *
-     * @return whether it is
-     */
-    public boolean isEnabled() {
-        return kernel().isEnabled();
-    }
-
-    /** Returns whether the flag is on. */
     @Override
-    public Boolean value() {
-        return isEnabled();
-    }
-
-    /**
-     * Prepares to turn the flag on. Enabling a flag that is already on has an effect too: the flag then stays on in spite of a concurrent
-     * disable.
-     *
-     * @return the operation
-     */
-    public FlagOperation enable() {
-        return new FlagOperation(true, dotsIn(storeOf(kernel())));
-    }
-
-    /**
-     * Prepares to turn the flag off and cancel the enables that this replica has seen.
-     *
-     * @return the operation; it has no effect if the flag is off
-     */
-    public FlagOperation disable() {
-        return new FlagOperation(false, dotsIn(storeOf(kernel())));
-    }
-
-    @Override
-    protected Causal<DotSet> delta(Tagged<FlagOperation> tagged) {
-        Dot dot = tagged.dot();
-        FlagOperation operation = tagged.operation();
-        DotSet after = operation.isEnabling() ? DotSet.of(dot) : DotSet.empty();
-        return new Causal<>(after, contextOf(operation.observed(), dot));
+    DotSet storeAfter(boolean isEnabling, Dot dot) {
+        return isEnabling ? DotSet.of(dot) : DotSet.empty();
     }
 }

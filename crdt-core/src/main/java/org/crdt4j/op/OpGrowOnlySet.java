@@ -3,11 +3,7 @@ package org.crdt4j.op;
 
 import java.util.Collection;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
@@ -27,16 +23,14 @@ import org.crdt4j.set.GrowOnlySet;
  *
  * @param <E> the elements
  */
-public final class OpGrowOnlySet<E>
-        extends KernelCrdt<GrowOnlySet<E>, Elements<E>, SetChange<E>, OpGrowOnlySet.Add<E>> {
+public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>, OpGrowOnlySet.Add<E>> {
 
     private static final OpType<OpGrowOnlySet<Object>, Add<Object>, Elements<Object>> TYPE = new OpType<>(
             "op-grow-only-set",
-            Elements.none(),
+            GrowOnlySet.type(),
             OpGrowOnlySet::new,
             OperationFormat.<Add<Object>>none()
-                    .with(Add.class, Elements.<Object>format(), Add<Object>::elements, Add<Object>::new),
-            Elements.format());
+                    .with(Add.class, Elements.<Object>format(), Add<Object>::elements, Add<Object>::new));
 
     /** Creates an empty set. */
     public OpGrowOnlySet() {
@@ -52,53 +46,6 @@ public final class OpGrowOnlySet<E>
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpGrowOnlySet<E>, Add<E>, Elements<E>> type() {
         return (OpType<OpGrowOnlySet<E>, Add<E>, Elements<E>>) (OpType<?, ?, ?>) TYPE;
-    }
-
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
-    public boolean contains(Object element) {
-        return kernel().contains(element);
-    }
-
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
-    public int size() {
-        return kernel().size();
-    }
-
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
-    public Set<E> elements() {
-        return kernel().elements();
-    }
-
-    /** Returns the current elements. Takes O(1); the next effect then copies the set once. */
-    @Override
-    public Set<E> value() {
-        return kernel().value();
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return true;
-    }
-
-    @Override
-    public void reportDeletion(Consumer<? super SetChange<E>> receiver) {
-        Set<E> elements = value();
-        if (!elements.isEmpty()) {
-            receiver.accept(new SetChange<>(Set.of(), elements));
-        }
     }
 
     /**

@@ -58,7 +58,7 @@ public final class OpLastWriterWinsMap<K, V>
                     Causal<DotMap<Object, DotFun<Stamped<Object>>>>>
             TYPE = new OpType<>(
                     "op-last-writer-wins-map",
-                    LastWriterWinsMap.type().bottom(),
+                    LastWriterWinsMap.type(),
                     OpLastWriterWinsMap::new,
                     OperationFormat.<Operation<Object, Object>>none()
                             .with(
@@ -81,8 +81,7 @@ public final class OpLastWriterWinsMap<K, V>
                                     Clear.class,
                                     WireFormat.<Object, Standing>map(Standing.format()),
                                     Clear<Object, Object>::keys,
-                                    Clear<Object, Object>::new),
-                    LastWriterWinsMap.type().format());
+                                    Clear<Object, Object>::new));
 
     /** Creates an empty map. */
     public OpLastWriterWinsMap() {
@@ -218,7 +217,7 @@ public final class OpLastWriterWinsMap<K, V>
         for (K key : kernel().entries().keySet()) {
             Standing standing = standing(key);
             before.put(key, standing);
-            latest = standing.latest().compareTo(latest) > 0 ? standing.latest() : latest;
+            latest = latest.max(standing.latest());
         }
         EventTime now = EventTime.after(latest);
         before.replaceAll((key, standing) -> new Standing(now, standing.observed()));

@@ -45,7 +45,7 @@ public final class OpLastWriterWinsRegister<V>
     private static final OpType<OpLastWriterWinsRegister<Object>, Operation<Object>, Causal<DotFun<Stamped<Object>>>>
             TYPE = new OpType<>(
                     "op-last-writer-wins-register",
-                    LastWriterWinsRegister.type().bottom(),
+                    LastWriterWinsRegister.type(),
                     OpLastWriterWinsRegister::new,
                     OperationFormat.<Operation<Object>>none()
                             .with(
@@ -55,8 +55,7 @@ public final class OpLastWriterWinsRegister<V>
                                     Standing.format(),
                                     Assign<Object>::standing,
                                     Assign<Object>::new)
-                            .with(Clear.class, WireFormat.dotSet(), Clear<Object>::observed, Clear<Object>::new),
-                    LastWriterWinsRegister.type().format());
+                            .with(Clear.class, WireFormat.dotSet(), Clear<Object>::observed, Clear<Object>::new));
 
     /** Creates a register without a value. */
     public OpLastWriterWinsRegister() {

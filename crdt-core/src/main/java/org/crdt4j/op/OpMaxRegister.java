@@ -36,11 +36,6 @@ public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtr
      */
     public static <V extends Comparable<? super V>>
             OpType<OpMaxRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
-        return new OpType<>(
-                "op-max-register",
-                MaxRegister.<V>type().bottom(),
-                OpMaxRegister::new,
-                Assign.format(),
-                MaxRegister.<V>type().format());
+        return new OpType<>("op-max-register", MaxRegister.<V>type(), OpMaxRegister::new, Assign.format());
     }
 }

@@ -35,11 +35,6 @@ public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtr
      */
     public static <V extends Comparable<? super V>>
             OpType<OpMinRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
-        return new OpType<>(
-                "op-min-register",
-                MinRegister.<V>type().bottom(),
-                OpMinRegister::new,
-                Assign.format(),
-                MinRegister.<V>type().format());
+        return new OpType<>("op-min-register", MinRegister.<V>type(), OpMinRegister::new, Assign.format());
     }
 }

@@ -37,7 +37,7 @@ public final class OpMultiValueRegister<V>
     private static final OpType<OpMultiValueRegister<Object>, Operation<Object>, Causal<DotFun<Object>>> TYPE =
             new OpType<>(
                     "op-multi-value-register",
-                    MultiValueRegister.type().bottom(),
+                    MultiValueRegister.type(),
                     OpMultiValueRegister::new,
                     OperationFormat.<Operation<Object>>none()
                             .with(
@@ -47,8 +47,7 @@ public final class OpMultiValueRegister<V>
                                     WireFormat.dotSet(),
                                     Assign<Object>::observed,
                                     Assign<Object>::new)
-                            .with(Clear.class, WireFormat.dotSet(), Clear<Object>::observed, Clear<Object>::new),
-                    MultiValueRegister.type().format());
+                            .with(Clear.class, WireFormat.dotSet(), Clear<Object>::observed, Clear<Object>::new));
 
     /** Creates a register without a value. */
     public OpMultiValueRegister() {

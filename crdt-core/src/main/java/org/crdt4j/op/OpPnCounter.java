@@ -1,21 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
-import java.math.BigInteger;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.crdt.Tagged;
-import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A counter that goes up and down, operation-based (op-based PN-counter).
@@ -28,17 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  */
-public final class OpPnCounter implements OpCrdt<OpPnCounter.Add, Sums, ValueChange<BigInteger>> {
-
-    /* The value is sum + carried. Only when sum would overflow is it moved to carried, so nearly all effects add two longs. */
+public final class OpPnCounter extends OpCounter {
 
     private static final OpType<OpPnCounter, Add, Sums> TYPE =
             new OpType<>("op-pn-counter", Sums.none(), OpPnCounter::new, new Format(), Sums.format());
-
-    private final Map<ReplicaId, Sums.Running> parts = new HashMap<>();
-    private long sum;
-    private BigInteger carried = BigInteger.ZERO;
-    private @Nullable Consumer<? super ValueChange<BigInteger>> observer;
 
     /** Creates a counter at 0. */
     public OpPnCounter() {}
@@ -53,40 +36,12 @@ public final class OpPnCounter implements OpCrdt<OpPnCounter.Add, Sums, ValueCha
     }
 
     /**
-     * Returns the increments minus the decrements, as a {@code long}.
-     *
-     * @return the value
-     * @throws ArithmeticException if the value does not fit; then use {@link #bigValue()}
-     */
-    @Override
-    public Long value() {
-        return bigValue().longValueExact();
-    }
-
-    /**
-     * Returns the increments minus the decrements.
-     *
-     * @return the value, of any size
-     */
-    public BigInteger bigValue() {
-        return carried.add(BigInteger.valueOf(sum));
-    }
-
-    /**
-     * Prepares to add 1.
-     *
-     * @return the operation
-     */
-    public Add increment() {
-        return increment(1);
-    }
-
-    /**
      * Prepares to add a number.
      *
      * @param amount the number to add; negative to subtract
      * @return the operation
      */
+    @Override
     public Add increment(long amount) {
         return new Add(amount);
     }
@@ -115,100 +70,6 @@ public final class OpPnCounter implements OpCrdt<OpPnCounter.Add, Sums, ValueCha
     @Override
     public void validate(Add operation) {
         Objects.requireNonNull(operation, "operation");
-    }
-
-    @Override
-    public void effect(Tagged<Add> operation) {
-        long amount = operation.operation().amount;
-        BigInteger before = observer == null ? BigInteger.ZERO : bigValue();
-        parts.computeIfAbsent(operation.dot().replica(), replica -> new Sums.Running())
-                .add(amount, operation.dot().counter());
-        long added = sum + amount;
-        boolean overflow = ((sum ^ added) & (amount ^ added)) < 0;
-        if (overflow) {
-            carried = carried.add(BigInteger.valueOf(sum));
-            sum = amount;
-        } else {
-            sum = added;
-        }
-        report(before);
-    }
-
-    private void report(BigInteger before) {
-        if (observer != null) {
-            BigInteger after = bigValue();
-            if (!before.equals(after)) {
-                observer.accept(new ValueChange<>(before, after));
-            }
-        }
-    }
-
-    /** Returns the total of each replica. Takes O(replicas). */
-    @Override
-    public Sums state() {
-        return Sums.of(parts);
-    }
-
-    @Override
-    public boolean join(Sums state) {
-        Sums before = state();
-        Sums joined = before.join(state);
-        if (joined.equals(before)) {
-            return false;
-        }
-        BigInteger valueBefore = bigValue();
-        parts.clear();
-        joined.forEach((replica, part) -> parts.put(replica, new Sums.Running(part)));
-        sum = 0;
-        carried = joined.total();
-        report(valueBefore);
-        return true;
-    }
-
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
-    }
-
-    @Override
-    public void observe(@Nullable Consumer<? super ValueChange<BigInteger>> newObserver) {
-        observer = newObserver;
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return true;
-    }
-
-    @Override
-    public void reportDeletion(Consumer<? super ValueChange<BigInteger>> receiver) {
-        if (bigValue().signum() != 0) {
-            receiver.accept(new ValueChange<>(bigValue(), BigInteger.ZERO));
-        }
-    }
-
-    @Override
-    public void checkInvariants() {
-        if (!state().total().equals(bigValue())) {
-            throw new IllegalStateException("the value is " + bigValue() + ", but the replicas counted " + state());
-        }
-    }
-
-    /** Equal if the same operations of each replica are in effect: compares the states, regardless of the replica. */
-    @Override
-    public boolean equals(Object object) {
-        return object instanceof OpPnCounter other && state().equals(other.state());
-    }
-
-    @Override
-    public int hashCode() {
-        return bigValue().hashCode();
-    }
-
-    @Override
-    public String toString() {
-        return "OpPnCounter[" + bigValue() + "]";
     }
 
     /**

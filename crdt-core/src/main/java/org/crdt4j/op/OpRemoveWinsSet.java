@@ -2,17 +2,14 @@
 package org.crdt4j.op;
 
 import java.util.Objects;
-import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.RemoveWins;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.set.RemoveWinsSet;
@@ -37,13 +34,12 @@ import org.crdt4j.set.RemoveWinsSet;
  * @param <E> the elements
  */
 public final class OpRemoveWinsSet<E>
-        extends KernelCrdt<
-                RemoveWinsSet<E>, Causal<DotMap<E, RemoveWins>>, SetChange<E>, OpRemoveWinsSet.Operation<E>> {
+        extends OpSet<E, RemoveWinsSet<E>, Causal<DotMap<E, RemoveWins>>, OpRemoveWinsSet.Operation<E>> {
 
     private static final OpType<OpRemoveWinsSet<Object>, Operation<Object>, Causal<DotMap<Object, RemoveWins>>> TYPE =
             new OpType<>(
                     "op-remove-wins-set",
-                    RemoveWinsSet.type().bottom(),
+                    RemoveWinsSet.type(),
                     OpRemoveWinsSet::new,
                     OperationFormat.<Operation<Object>>none()
                             .with(
@@ -65,8 +61,7 @@ public final class OpRemoveWinsSet<E>
                                     Forget.class,
                                     WireFormat.<Object, RemoveWins>dotMap(RemoveWins.format()),
                                     Forget<Object>::tombstones,
-                                    Forget<Object>::new),
-                    RemoveWinsSet.type().format());
+                                    Forget<Object>::new));
 
     /** Creates an empty set. */
     public OpRemoveWinsSet() {
@@ -82,39 +77,6 @@ public final class OpRemoveWinsSet<E>
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpRemoveWinsSet<E>, Operation<E>, Causal<DotMap<E, RemoveWins>>> type() {
         return (OpType<OpRemoveWinsSet<E>, Operation<E>, Causal<DotMap<E, RemoveWins>>>) (OpType<?, ?, ?>) TYPE;
-    }
-
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
-    public boolean contains(Object element) {
-        return kernel().contains(element);
-    }
-
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
-    public int size() {
-        return kernel().size();
-    }
-
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
-    public Set<E> elements() {
-        return kernel().elements();
-    }
-
-    @Override
-    public Set<E> value() {
-        return kernel().value();
     }
 
     /**

@@ -25,12 +25,8 @@ import org.crdt4j.sequence.SequenceStore;
  */
 public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListChange<E>> {
 
-    private static final OpType<OpSequence<Object>, SequenceOperation, Causal<SequenceStore>> TYPE = new OpType<>(
-            "op-sequence",
-            Sequence.type().bottom(),
-            OpSequence::new,
-            SequenceOperation.formatOfLists(),
-            Sequence.type().format());
+    private static final OpType<OpSequence<Object>, SequenceOperation, Causal<SequenceStore>> TYPE =
+            new OpType<>("op-sequence", Sequence.type(), OpSequence::new, SequenceOperation.formatOfLists());
 
     /** Creates an empty list. */
     public OpSequence() {

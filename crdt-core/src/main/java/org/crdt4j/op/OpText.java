@@ -23,12 +23,8 @@ import org.crdt4j.sequence.Text;
  */
 public final class OpText extends SequenceOperations<Text, TextChange> {
 
-    private static final OpType<OpText, SequenceOperation, Causal<SequenceStore>> TYPE = new OpType<>(
-            "op-text",
-            Text.type().bottom(),
-            OpText::new,
-            SequenceOperation.formatOfTexts(),
-            Text.type().format());
+    private static final OpType<OpText, SequenceOperation, Causal<SequenceStore>> TYPE =
+            new OpType<>("op-text", Text.type(), OpText::new, SequenceOperation.formatOfTexts());
 
     /** Creates an empty text. */
     public OpText() {

@@ -3,11 +3,7 @@ package org.crdt4j.op;
 
 import java.util.Collection;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.OpType;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.TwoPhaseSet;
@@ -29,17 +25,15 @@ import org.crdt4j.set.TwoPhaseSet.Phases;
  *
  * @param <E> the elements
  */
-public final class OpTwoPhaseSet<E>
-        extends KernelCrdt<TwoPhaseSet<E>, Phases<E>, SetChange<E>, OpTwoPhaseSet.Operation<E>> {
+public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, OpTwoPhaseSet.Operation<E>> {
 
     private static final OpType<OpTwoPhaseSet<Object>, Operation<Object>, Phases<Object>> TYPE = new OpType<>(
             "op-two-phase-set",
-            TwoPhaseSet.type().bottom(),
+            TwoPhaseSet.type(),
             OpTwoPhaseSet::new,
             OperationFormat.<Operation<Object>>none()
                     .with(Add.class, Elements.<Object>format(), Add<Object>::elements, Add<Object>::new)
-                    .with(Remove.class, Elements.<Object>format(), Remove<Object>::elements, Remove<Object>::new),
-            TwoPhaseSet.type().format());
+                    .with(Remove.class, Elements.<Object>format(), Remove<Object>::elements, Remove<Object>::new));
 
     /** Creates an empty set. */
     public OpTwoPhaseSet() {
@@ -58,34 +52,6 @@ public final class OpTwoPhaseSet<E>
     }
 
     /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
-    public boolean contains(Object element) {
-        return kernel().contains(element);
-    }
-
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
-    public int size() {
-        return kernel().size();
-    }
-
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
-    public Set<E> elements() {
-        return kernel().elements();
-    }
-
-    /**
      * Returns whether an element was removed and can never be added again.
      *
      * @param element the element
@@ -93,25 +59,6 @@ public final class OpTwoPhaseSet<E>
      */
     public boolean isRemoved(Object element) {
         return kernel().isRemoved(element);
-    }
-
-    /** Returns the current elements. Takes O(1); the next effect then copies the set once. */
-    @Override
-    public Set<E> value() {
-        return kernel().value();
-    }
-
-    @Override
-    public boolean isDeletable() {
-        return true;
-    }
-
-    @Override
-    public void reportDeletion(Consumer<? super SetChange<E>> receiver) {
-        Set<E> elements = value();
-        if (!elements.isEmpty()) {
-            receiver.accept(new SetChange<>(Set.of(), elements));
-        }
     }
 
     /**

@@ -15,7 +15,7 @@ import org.crdt4j.sequence.SequenceStore;
  * @param <T> the live objects of the kernel
  * @param <C> the change reports
  */
-abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceStore>, C>, C>
+public abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceStore>, C>, C>
         extends KernelCrdt<T, Causal<SequenceStore>, C, SequenceOperation> permits OpText, OpSequence {
 
     SequenceOperations(CrdtType<T, Causal<SequenceStore>, C> type) {

@@ -51,7 +51,7 @@ public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
     HybridTimestamp latest() {
         HybridTimestamp latest = time.time();
         for (HybridTimestamp seen : observed.values()) {
-            latest = seen.compareTo(latest) > 0 ? seen : latest;
+            latest = latest.max(seen);
         }
         return latest;
     }

@@ -52,33 +52,54 @@ public final class Sums implements Delta<Sums> {
         }
     }
 
-    /** The editable part of one replica. */
-    static final class Running {
+    /** A sum that cannot overflow. Nearly every addition is one of two longs. */
+    static class Total {
 
-        private long last;
+        /* The value is sum + carried. Only when sum would overflow is it moved to carried. */
+
         private long sum;
-        private BigInteger carried = BigInteger.ZERO;
+        private BigInteger carried;
 
-        Running() {}
-
-        Running(Part part) {
-            last = part.last;
-            carried = part.sum;
+        Total(BigInteger start) {
+            carried = start;
         }
 
-        void add(long amount, long operation) {
-            last = operation;
+        final void add(long amount) {
             long added = sum + amount;
             if (((sum ^ added) & (amount ^ added)) < 0) {
-                carried = carried.add(BigInteger.valueOf(sum));
+                carried = get();
                 sum = amount;
             } else {
                 sum = added;
             }
         }
 
+        final BigInteger get() {
+            return carried.add(BigInteger.valueOf(sum));
+        }
+    }
+
+    /** The editable part of one replica. */
+    static final class Running extends Total {
+
+        private long last;
+
+        Running() {
+            super(BigInteger.ZERO);
+        }
+
+        Running(Part part) {
+            super(part.sum);
+            last = part.last;
+        }
+
+        void add(long amount, long operation) {
+            last = operation;
+            add(amount);
+        }
+
         Part part() {
-            return new Part(last, carried.add(BigInteger.valueOf(sum)));
+            return new Part(last, get());
         }
     }
 

@@ -16,8 +16,13 @@ import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
-/** What texts and lists share: elements by their index. */
-abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C> implements Editable permits Text, Sequence {
+/**
+ * Base class of texts and lists: elements by their index.
+ *
+ * @param <C> the change reports
+ */
+public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C> implements Editable
+        permits Text, Sequence {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
 

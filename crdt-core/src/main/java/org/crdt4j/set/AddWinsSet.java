@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -21,6 +19,8 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.LiveSet;
+import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements
  */
-public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>> {
+public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>> implements ReadableSet<E> {
 
     /* An element is in the set as long as it has a dot. An add replaces its dots with a new one, so there is usually one dot; an element
      * that was added concurrently has one for each add that is not superseded. */
@@ -74,47 +74,19 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         return (CausalType<AddWinsSet<E>, DotMap<E, DotSet>, SetChange<E>>) (CausalType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    @Override
     public boolean contains(Object element) {
         return store().containsKey(element);
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return how many there are
-     */
+    @Override
     public int size() {
         return store().size();
     }
 
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
+    @Override
     public Set<E> elements() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<E> iterator() {
-                return store().keys().iterator();
-            }
-
-            @Override
-            public int size() {
-                return AddWinsSet.this.size();
-            }
-
-            @Override
-            public boolean contains(Object element) {
-                return AddWinsSet.this.contains(element);
-            }
-        };
+        return new LiveSet<>(() -> store().keys().iterator(), this::size, this::contains);
     }
 
     /** Returns the current elements. Takes O(1); the next change then copies the set once. */
@@ -247,10 +219,8 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
 
     @Override
     public @Nullable SetChange<E> change(DotMap<E, DotSet> before, DotMap<E, DotSet> after) {
-        Set<E> added = new HashSet<>(after.keys());
-        added.removeAll(before.keys());
-        Set<E> removed = new HashSet<>(before.keys());
-        removed.removeAll(after.keys());
+        Set<E> added = Sets.difference(after.keys(), before.keys());
+        Set<E> removed = Sets.difference(before.keys(), after.keys());
         return added.isEmpty() && removed.isEmpty() ? null : new SetChange<>(added, removed);
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,7 +12,6 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.internal.Collisions;
 import org.crdt4j.internal.Halving;
 
 /**
@@ -136,7 +133,18 @@ public final class Elements<E> implements Delta<Elements<E>> {
      * @return the format
      */
     public static <E> WireFormat<Elements<E>> format() {
-        return new Format<>();
+        WireFormat<Set<E>> sets = WireFormat.set();
+        return new WireFormat<>() {
+            @Override
+            public void write(Elements<E> elements, WireOutput out) {
+                sets.write(elements.all, out);
+            }
+
+            @Override
+            public Elements<E> read(WireInput in) {
+                return wrap(sets.read(in));
+            }
+        };
     }
 
     @Override
@@ -152,41 +160,5 @@ public final class Elements<E> implements Delta<Elements<E>> {
     @Override
     public String toString() {
         return all.toString();
-    }
-
-    private static final class Format<E> implements WireFormat<Elements<E>> {
-
-        @SuppressWarnings("ArrayRecordComponent") // entries are never compared
-        private record Entry(Object element, byte[] bytes) {}
-
-        @Override
-        public void write(Elements<E> elements, WireOutput out) {
-            Collisions.check(elements.all);
-            out.writeSize(elements.size());
-            if (elements.size() == 1) {
-                elements.all.forEach(out::writeKey);
-                return;
-            }
-            List<Entry> entries = new ArrayList<>(elements.size());
-            elements.all.forEach(element -> entries.add(new Entry(element, out.keyBytes(element))));
-            entries.sort((one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
-            entries.forEach(entry -> out.writeKey(entry.element));
-        }
-
-        @Override
-        public Elements<E> read(WireInput in) {
-            List<E> elements = new ArrayList<>();
-            for (int left = in.readSize(); left > 0; left--) {
-                @SuppressWarnings("unchecked")
-                E element = (E) in.readKey();
-                elements.add(element);
-            }
-            Collisions.check(elements);
-            Set<E> all = new HashSet<>(elements);
-            if (all.size() < elements.size()) {
-                throw WireInput.corrupt("an element that is repeated");
-            }
-            return wrap(all);
-        }
     }
 }

@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.LiveSet;
 
 /**
  * A set that only grows (G-set).
@@ -30,14 +28,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements
  */
-public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
+public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>> implements ReadableSet<E> {
 
     private static final LatticeType<GrowOnlySet<Object>, Elements<Object>, SetChange<Object>> TYPE =
             new LatticeType<>("grow-only-set", Elements.none(), GrowOnlySet::new, Elements.format());
 
     private final LiveElements<E> live = new LiveElements<>();
-    private @Nullable LiveElements<E> collected;
-    private @Nullable Consumer<? super SetChange<E>> observer;
 
     /**
      * Creates an empty set.
@@ -47,6 +43,8 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
     public GrowOnlySet(ReplicaContext replicaContext) {
         Objects.requireNonNull(replicaContext, "replicaContext");
     }
+
+    private GrowOnlySet() {}
 
     /**
      * Returns the type descriptor.
@@ -59,47 +57,19 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
         return (LatticeType<GrowOnlySet<E>, Elements<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    @Override
     public boolean contains(Object element) {
         return live.contains(element);
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return how many there are
-     */
+    @Override
     public int size() {
         return live.size();
     }
 
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
+    @Override
     public Set<E> elements() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<E> iterator() {
-                return Collections.unmodifiableSet(live.now()).iterator();
-            }
-
-            @Override
-            public int size() {
-                return live.size();
-            }
-
-            @Override
-            public boolean contains(Object element) {
-                return live.contains(element);
-            }
-        };
+        return new LiveSet<>(() -> Collections.unmodifiableSet(live.now()).iterator(), this::size, this::contains);
     }
 
     /** Returns the current elements. Takes O(1); the next change then copies the set once. */
@@ -131,10 +101,7 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
 
     private Elements<E> commit(Elements<E> delta) {
         join(delta);
-        if (collected != null) {
-            delta.all().forEach(collected::add);
-        }
-        return delta;
+        return collect(delta);
     }
 
     @Override
@@ -144,31 +111,20 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
         for (E element : delta.all()) {
             if (live.add(element)) {
                 grew = true;
-                if (observer != null) {
+                if (hasObserver()) {
                     added.add(element);
                 }
             }
         }
-        if (observer != null && grew) {
-            observer.accept(new SetChange<>(added, Set.of()));
+        if (!added.isEmpty()) {
+            notifyObserver(new SetChange<>(added, Set.of()));
         }
         return grew;
     }
 
     @Override
     public Elements<E> inOneDelta(Runnable mutators) {
-        LiveElements<E> outer = collected;
-        LiveElements<E> inner = new LiveElements<>();
-        collected = inner;
-        try {
-            mutators.run();
-        } finally {
-            collected = outer;
-            if (outer != null) {
-                inner.now().forEach(outer::add);
-            }
-        }
-        return inner.snapshot();
+        return super.inOneDelta(mutators);
     }
 
     /** Returns the whole state. Takes O(1); the next change then copies the set once. */
@@ -177,22 +133,14 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
         return live.snapshot();
     }
 
-    /** Returns the whole state, since elements have no dots that tell old from new. */
     @Override
     public Elements<E> deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state();
-    }
-
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
+        return super.deltaSince(seen);
     }
 
     @Override
-    public void observe(@Nullable Consumer<? super SetChange<E>> newObserver) {
-        observer = newObserver;
+    protected Crdt<Elements<E>, ?> newEmpty() {
+        return new GrowOnlySet<>();
     }
 
     @Override
@@ -202,16 +150,6 @@ public final class GrowOnlySet<E> implements Crdt<Elements<E>, SetChange<E>> {
                 throw new IllegalStateException("an element was changed after it was added: " + element);
             }
         }
-    }
-
-    @Override
-    public boolean equals(Object object) {
-        return object instanceof GrowOnlySet<?> other && live.now().equals(other.live.now());
-    }
-
-    @Override
-    public int hashCode() {
-        return live.now().hashCode();
     }
 
     @Override

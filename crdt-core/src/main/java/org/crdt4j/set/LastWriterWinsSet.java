@@ -2,11 +2,9 @@
 package org.crdt4j.set;
 
 import java.time.Instant;
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +24,7 @@ import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements
  */
-public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>> {
+public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>> implements ReadableSet<E> {
 
     /* An element holds the concurrent writes that are not superseded: TRUE for an add, null for a remove. The join keeps all of them,
      * because dropping the losers would not be associative. */
@@ -88,50 +87,25 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
         return LastWriterWins.value(writes).isPresent();
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether the newest write on it is an add
-     */
+    @Override
     public boolean contains(Object element) {
         return TimedWrites.value(store(), element) != null;
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
+    @Override
     public int size() {
         return present();
     }
 
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
+    @Override
     public Set<E> elements() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<E> iterator() {
-                return store().entries().stream()
+        return new LiveSet<>(
+                () -> store().entries().stream()
                         .filter(entry -> isIn(entry.getValue()))
                         .map(Map.Entry::getKey)
-                        .iterator();
-            }
-
-            @Override
-            public int size() {
-                return LastWriterWinsSet.this.size();
-            }
-
-            @Override
-            public boolean contains(Object element) {
-                return LastWriterWinsSet.this.contains(element);
-            }
-        };
+                        .iterator(),
+                this::size,
+                this::contains);
     }
 
     @Override

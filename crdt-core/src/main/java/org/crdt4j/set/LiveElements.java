@@ -35,10 +35,9 @@ final class LiveElements<E> {
         return isNew;
     }
 
-    void remove(E element) {
-        if (elements.contains(element)) {
-            edit().remove(element);
-        }
+    /** Returns whether the element was present. */
+    boolean remove(E element) {
+        return elements.contains(element) && edit().remove(element);
     }
 
     private Set<E> edit() {

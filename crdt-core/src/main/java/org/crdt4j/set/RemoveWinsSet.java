@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +23,7 @@ import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements
  */
-public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>> {
+public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>> implements ReadableSet<E> {
 
     /* An element holds its latest events, see RemoveWins; each add and each remove has a dot. size is the number of present elements, or -1
      * until size() is called.
@@ -98,21 +97,12 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         return count;
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    @Override
     public boolean contains(Object element) {
         return isIn(store().get(element));
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
+    @Override
     public int size() {
         if (size < 0) {
             size = count(store());
@@ -126,31 +116,15 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         return size() == 0;
     }
 
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
+    @Override
     public Set<E> elements() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<E> iterator() {
-                return store().entries().stream()
+        return new LiveSet<>(
+                () -> store().entries().stream()
                         .filter(entry -> isIn(entry.getValue()))
                         .map(Map.Entry::getKey)
-                        .iterator();
-            }
-
-            @Override
-            public int size() {
-                return RemoveWinsSet.this.size();
-            }
-
-            @Override
-            public boolean contains(Object element) {
-                return RemoveWinsSet.this.contains(element);
-            }
-        };
+                        .iterator(),
+                this::size,
+                this::contains);
     }
 
     @Override

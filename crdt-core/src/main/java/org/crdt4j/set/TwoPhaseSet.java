@@ -1,25 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.LiveSet;
 
 /**
  * A set in which a removed element can never be added again (2P-set).
@@ -38,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements
  */
-public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChange<E>> {
+public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>> implements ReadableSet<E> {
 
     /* The phases of an element (absent, present, removed) form a chain, and the join is the later one. An element is in at most one of the
      * two sets: a removed element need not be recorded as added too. */
@@ -46,9 +43,8 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
     private static final LatticeType<TwoPhaseSet<Object>, Phases<Object>, SetChange<Object>> TYPE =
             new LatticeType<>("two-phase-set", Phases.none(), TwoPhaseSet::new, Phases.format());
 
-    private final Live<E> live = new Live<>();
-    private @Nullable Live<E> collected;
-    private @Nullable Consumer<? super SetChange<E>> observer;
+    private final LiveElements<E> present = new LiveElements<>();
+    private final LiveElements<E> removed = new LiveElements<>();
 
     /**
      * Creates an empty set.
@@ -58,6 +54,8 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
     public TwoPhaseSet(ReplicaContext replicaContext) {
         Objects.requireNonNull(replicaContext, "replicaContext");
     }
+
+    private TwoPhaseSet() {}
 
     /**
      * Returns the type descriptor.
@@ -70,14 +68,9 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
         return (LatticeType<TwoPhaseSet<E>, Phases<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it was added and not removed
-     */
+    @Override
     public boolean contains(Object element) {
-        return live.present.contains(element);
+        return present.contains(element);
     }
 
     /**
@@ -87,46 +80,23 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
      * @return whether it was removed, whether it had been present or not
      */
     public boolean isRemoved(Object element) {
-        return live.removed.contains(element);
+        return removed.contains(element);
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
+    @Override
     public int size() {
-        return live.present.size();
+        return present.size();
     }
 
-    /**
-     * Returns the elements.
-     *
-     * @return a read-only live view
-     */
+    @Override
     public Set<E> elements() {
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<E> iterator() {
-                return Collections.unmodifiableSet(live.present.now()).iterator();
-            }
-
-            @Override
-            public int size() {
-                return TwoPhaseSet.this.size();
-            }
-
-            @Override
-            public boolean contains(Object element) {
-                return TwoPhaseSet.this.contains(element);
-            }
-        };
+        return new LiveSet<>(() -> Collections.unmodifiableSet(present.now()).iterator(), this::size, this::contains);
     }
 
     /** Returns the current elements. Takes O(1); the next change then copies the set once. */
     @Override
     public Set<E> value() {
-        return live.present.snapshot().all();
+        return present.snapshot().all();
     }
 
     /**
@@ -179,73 +149,64 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
      * @return the delta
      */
     public Phases<E> clear() {
-        return commit(Phases.removed(live.present.snapshot()));
+        return commit(Phases.removed(present.snapshot()));
     }
 
     private Phases<E> commit(Phases<E> delta) {
         join(delta);
-        if (collected != null) {
-            collected.put(delta);
-        }
-        return delta;
+        return collect(delta);
     }
 
     @Override
     public boolean join(Phases<E> delta) {
-        Set<E> gone = new HashSet<>();
-        if (observer != null) {
-            delta.removed.all().stream().filter(this::contains).forEach(gone::add);
+        SetChange.Collector<E> changes = hasObserver() ? new SetChange.Collector<>() : null;
+        boolean grew = false;
+        for (E element : delta.removed.all()) {
+            if (removed.add(element)) {
+                grew = true;
+                if (present.remove(element) && changes != null) {
+                    changes.put(element, true, false);
+                }
+            }
         }
-        Phases<E> news = live.put(delta);
-        if (observer != null && !(gone.isEmpty() && news.present.isBottom())) {
-            observer.accept(new SetChange<>(news.present.all(), gone));
+        for (E element : delta.present.all()) {
+            if (!removed.contains(element) && present.add(element)) {
+                grew = true;
+                if (changes != null) {
+                    changes.put(element, false, true);
+                }
+            }
         }
-        return !news.isBottom();
+        if (changes != null) {
+            notifyObserver(changes.change());
+        }
+        return grew;
     }
 
     @Override
     public Phases<E> inOneDelta(Runnable mutators) {
-        Live<E> outer = collected;
-        Live<E> inner = new Live<>();
-        collected = inner;
-        try {
-            mutators.run();
-        } finally {
-            collected = outer;
-            if (outer != null) {
-                outer.put(inner.snapshot());
-            }
-        }
-        return inner.snapshot();
+        return super.inOneDelta(mutators);
     }
 
     /** Returns the whole state. Takes O(1); the next change then copies the sets once. */
     @Override
     public Phases<E> state() {
-        return live.snapshot();
+        return new Phases<>(present.snapshot(), removed.snapshot());
     }
 
-    /** Returns the whole state, since elements have no dots that tell old from new. */
     @Override
     public Phases<E> deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state();
-    }
-
-    /** Does nothing: removes must never be dropped. */
-    @Override
-    public void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
+        return super.deltaSince(seen);
     }
 
     @Override
-    public void observe(@Nullable Consumer<? super SetChange<E>> newObserver) {
-        observer = newObserver;
+    protected Crdt<Phases<E>, ?> newEmpty() {
+        return new TwoPhaseSet<>();
     }
 
     @Override
     public void checkInvariants() {
-        for (E element : live.present.now()) {
+        for (E element : present.now()) {
             if (isRemoved(element) || !contains(element)) {
                 throw new IllegalStateException(
                         "an element is both there and removed, or was changed after it was added: " + element);
@@ -254,47 +215,8 @@ public final class TwoPhaseSet<E> implements Crdt<TwoPhaseSet.Phases<E>, SetChan
     }
 
     @Override
-    public boolean equals(Object object) {
-        return object instanceof TwoPhaseSet<?> other && state().equals(other.state());
-    }
-
-    @Override
-    public int hashCode() {
-        return state().hashCode();
-    }
-
-    @Override
     public String toString() {
-        return "TwoPhaseSet" + live.present.now();
-    }
-
-    /** The two sets, edited in place. */
-    private static final class Live<E> {
-
-        private final LiveElements<E> present = new LiveElements<>();
-        private final LiveElements<E> removed = new LiveElements<>();
-
-        /** Advances each element to its later phase, and returns the elements that this changed. */
-        Phases<E> put(Phases<E> delta) {
-            Set<E> out = new HashSet<>();
-            for (E element : delta.removed.all()) {
-                if (removed.add(element)) {
-                    present.remove(element);
-                    out.add(element);
-                }
-            }
-            Set<E> in = new HashSet<>();
-            for (E element : delta.present.all()) {
-                if (!removed.contains(element) && present.add(element)) {
-                    in.add(element);
-                }
-            }
-            return new Phases<>(Elements.wrap(in), Elements.wrap(out));
-        }
-
-        Phases<E> snapshot() {
-            return new Phases<>(present.snapshot(), removed.snapshot());
-        }
+        return "TwoPhaseSet" + present.now();
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ValueChange;
 
@@ -158,5 +159,10 @@ public final class BloomFilter extends Sketch {
     public double falsePositiveRate() {
         double filled = -Math.expm1(-(double) value() * filter.hashes() / filter.bits());
         return Math.pow(filled, filter.hashes());
+    }
+
+    @Override
+    protected Crdt<Marks, ?> newEmpty() {
+        return new BloomFilter((BloomShape) shape());
     }
 }

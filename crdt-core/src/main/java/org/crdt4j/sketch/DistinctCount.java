@@ -4,6 +4,7 @@ package org.crdt4j.sketch;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ValueChange;
 
@@ -105,5 +106,10 @@ public final class DistinctCount extends Sketch {
      */
     public double standardError() {
         return ERROR_OF_ONE_REGISTER / Math.sqrt(shape().bytes());
+    }
+
+    @Override
+    protected Crdt<Marks, ?> newEmpty() {
+        return new DistinctCount((LogLogShape) shape());
     }
 }

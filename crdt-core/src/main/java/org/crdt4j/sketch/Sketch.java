@@ -4,11 +4,9 @@ package org.crdt4j.sketch;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.ValueChange;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Base class of the sketches, which keep marks of their elements but not the elements.
@@ -17,12 +15,10 @@ import org.jspecify.annotations.Nullable;
  * {@code 5} and {@code "5"} are two elements. A user who can choose the elements can also choose them so that their hashes collide: do not
  * use a sketch for decisions that untrusted users must not manipulate.
  */
-public abstract sealed class Sketch implements Crdt<Marks, ValueChange<Long>> permits DistinctCount, BloomFilter {
+public abstract sealed class Sketch extends DotlessCrdt<Marks, ValueChange<Long>> permits DistinctCount, BloomFilter {
 
     private final Shape shape;
     private final LiveMarks live;
-    private @Nullable LiveMarks collected;
-    private @Nullable Consumer<? super ValueChange<Long>> observer;
 
     Sketch(Shape shape) {
         ElementHash.requireLibrary();
@@ -91,10 +87,7 @@ public abstract sealed class Sketch implements Crdt<Marks, ValueChange<Long>> pe
     private Marks add(ElementHash element) {
         Marks delta = Marks.of(shape, Arrays.stream(shape.marksOf(element)));
         join(delta);
-        if (collected != null) {
-            collected.add(delta);
-        }
-        return delta;
+        return collect(delta);
     }
 
     /**
@@ -106,33 +99,18 @@ public abstract sealed class Sketch implements Crdt<Marks, ValueChange<Long>> pe
      */
     @Override
     public final boolean join(Marks delta) {
-        if (observer == null) {
+        if (!hasObserver()) {
             return live.add(delta);
         }
         long before = live.estimate();
         boolean grew = live.add(delta);
-        long after = live.estimate();
-        if (before != after) {
-            observer.accept(new ValueChange<>(before, after));
-        }
+        notifyObserver(ValueChange.between(before, live.estimate()));
         return grew;
     }
 
-    /** Returns the join of the deltas. */
     @Override
     public final Marks inOneDelta(Runnable mutators) {
-        LiveMarks outer = collected;
-        LiveMarks inner = new LiveMarks(shape);
-        collected = inner;
-        try {
-            mutators.run();
-        } finally {
-            collected = outer;
-            if (outer != null) {
-                outer.add(inner.snapshot());
-            }
-        }
-        return inner.snapshot();
+        return super.inOneDelta(mutators);
     }
 
     /** Returns the whole state, which the next change then copies once. */
@@ -141,42 +119,13 @@ public abstract sealed class Sketch implements Crdt<Marks, ValueChange<Long>> pe
         return live.snapshot();
     }
 
-    /** Returns the whole state, since marks have no dots that tell old from new. */
     @Override
     public final Marks deltaSince(VersionVector seen) {
-        Objects.requireNonNull(seen, "seen");
-        return state();
-    }
-
-    /** Does nothing: the state has no smaller form. */
-    @Override
-    public final void compact(VersionVector stable) {
-        Objects.requireNonNull(stable, "stable");
-    }
-
-    @Override
-    public final void observe(@Nullable Consumer<? super ValueChange<Long>> newObserver) {
-        observer = newObserver;
+        return super.deltaSince(seen);
     }
 
     @Override
     public final void checkInvariants() {
         live.check();
-    }
-
-    /** Equal if the parameters and the marks are equal. */
-    @Override
-    public final boolean equals(Object object) {
-        return object instanceof Sketch other && state().equals(other.state());
-    }
-
-    @Override
-    public final int hashCode() {
-        return state().hashCode();
-    }
-
-    @Override
-    public final String toString() {
-        return getClass().getSimpleName() + "[" + value() + "]";
     }
 }

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.op;
+
+import java.util.Set;
+import java.util.function.Consumer;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.KernelCrdt;
+import org.crdt4j.crdt.SetChange;
+import org.crdt4j.set.ReadableSet;
+
+/**
+ * Base class of the operation-based sets. The state-based set answers their queries, at the same cost.
+ *
+ * @param <E> the elements
+ * @param <T> the state-based set
+ * @param <D> its deltas
+ * @param <O> the operations
+ */
+public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & ReadableSet<E>, D extends Delta<D>, O>
+        extends KernelCrdt<T, D, SetChange<E>, O> implements ReadableSet<E>
+        permits OpAddWinsSet, OpRemoveWinsSet, OpGrowOnlySet, OpTwoPhaseSet {
+
+    OpSet(CrdtType<T, D, SetChange<E>> kernel) {
+        super(kernel);
+    }
+
+    @Override
+    public boolean contains(Object element) {
+        return kernel().contains(element);
+    }
+
+    @Override
+    public int size() {
+        return kernel().size();
+    }
+
+    @Override
+    public Set<E> elements() {
+        return kernel().elements();
+    }
+
+    @Override
+    public Set<E> value() {
+        ReadableSet<E> set = kernel();
+        return set.value();
+    }
+
+    @Override
+    public boolean isDeletable() {
+        return true;
+    }
+
+    @Override
+    public void reportDeletion(Consumer<? super SetChange<E>> receiver) {
+        if (size() > 0) {
+            receiver.accept(new SetChange<>(Set.of(), value()));
+        }
+    }
+}

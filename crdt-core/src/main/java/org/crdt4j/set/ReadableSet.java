@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.set;
+
+import java.util.Set;
+
+/**
+ * The queries that all sets share, state-based or operation-based.
+ *
+ * @param <E> the elements
+ */
+public interface ReadableSet<E> {
+
+    /**
+     * Returns whether an element is in the set.
+     *
+     * @param element the element
+     * @return whether it is
+     */
+    boolean contains(Object element);
+
+    /**
+     * Returns the number of elements.
+     *
+     * @return the number of elements
+     */
+    int size();
+
+    /**
+     * Returns the elements.
+     *
+     * @return a read-only live view
+     */
+    Set<E> elements();
+
+    /**
+     * Returns the current elements.
+     *
+     * @return an immutable snapshot
+     */
+    Set<E> value();
+}
