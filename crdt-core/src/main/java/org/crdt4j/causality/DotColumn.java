@@ -101,11 +101,6 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         return words[row] & COUNTER;
     }
 
-    /** Returns whether the store in a row is exactly this dot. */
-    final boolean isOne(int row, ReplicaId origin, long counter) {
-        return counter(row) == counter && dictionary.get(origin(row)).equals(origin);
-    }
-
     /**
      * Returns the rows that exist in both columns and have different dots. Returns null if the columns cannot be compared, or if too many
      * rows differ or exist on one side only for this to pay off.

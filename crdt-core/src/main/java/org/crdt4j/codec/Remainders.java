@@ -40,10 +40,6 @@ final class Remainders {
         return byInstance.isEmpty() ? null : byInstance.get(new Probe(instance));
     }
 
-    int size() {
-        return byInstance.size();
-    }
-
     /* Equal if both refer to the same instance; a cleared reference equals only itself. */
     private static final class Instance extends WeakReference<Object> {
 

@@ -40,11 +40,6 @@ public final class LiveMaxima {
         return present;
     }
 
-    /** Returns the number of keys with a count above 0. */
-    public int size() {
-        return highs.length;
-    }
-
     /** Returns the position of a key, or {@code -(insertion point + 1)}; valid until another key is added. */
     public int indexOf(long high, int low) {
         return Maxima.indexOf(highs, lows, high, low);

@@ -92,10 +92,6 @@ final class Forest<N, V> {
         return root;
     }
 
-    Branch<N, V> trash() {
-        return trash;
-    }
-
     @Nullable
     Node<N, V> get(Object id) {
         Node<N, V> node = nodes.get(id);
