@@ -313,7 +313,7 @@ public final class CountStore implements DotStore<CountStore> {
 
     /**
      * If both sides have different entries for a replica, both totals count: the identity was used twice, and each use has counted
-     * separately. The totals are added to the entry of the replica that merges the stores.
+     * separately. The totals are added to the entry of the replica that merges the stores; if the sum does not fit into a {@code long}, the nearest value that does is taken.
      */
     @Override
     public CountStore united(CountStore other, Reissue events) {
@@ -339,17 +339,18 @@ public final class CountStore implements DotStore<CountStore> {
         if (differing.isEmpty()) {
             return EMPTY;
         }
-        long sum = 0;
-        for (Entry entry : differing) {
-            events.replace(of(entry));
-            sum = Math.addExact(sum, Math.subtractExact(entry.total, entry.resetTotal));
-        }
         Dot dot = events.next();
         Entry own = mine.get(dot.replica());
+        BigInteger sum = BigInteger.valueOf(own == null ? 0 : own.total);
+        for (Entry entry : differing) {
+            events.replace(of(entry));
+            sum = sum.add(BigInteger.valueOf(entry.total)).subtract(BigInteger.valueOf(entry.resetTotal));
+        }
+        long total = sum.bitLength() < Long.SIZE ? sum.longValue() : sum.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
         return of(
                 own == null
-                        ? new Entry(dot.replica(), dot.counter(), dot.counter(), sum, 0, 0)
-                        : own.counted(dot.counter(), sum));
+                        ? new Entry(dot.replica(), dot.counter(), dot.counter(), total, 0, 0)
+                        : new Entry(own.origin, own.birth, dot.counter(), total, own.resetEvent, own.resetTotal));
     }
 
     /** Always includes entries that were reset, since a reset has no dot that shows whether the peer has it. */

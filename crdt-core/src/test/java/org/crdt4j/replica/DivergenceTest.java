@@ -96,6 +96,20 @@ class DivergenceTest {
     }
 
     @Test
+    void countsThatOverflowTogether_endAtTheLimit_andHoldUpNoOtherObject() {
+        for (Replica life : List.of(firstLife, secondLife)) {
+            int number = life == firstLife ? 1 : 2;
+            life.counter("up").increment(Long.MAX_VALUE - number);
+            life.counterMap("down").decrement("key", Long.MAX_VALUE - number);
+            life.set("tags" + number).add(number);
+        }
+        meet();
+        assertEquals(Long.MAX_VALUE, witness.counter("up").value());
+        assertEquals(Long.MIN_VALUE, witness.counterMap("down").get("key"));
+        assertEquals(Set.of("up", "down", "tags1", "tags2"), witness.names());
+    }
+
+    @Test
     void whatEitherHeld_isThereAtBoth() {
         for (Replica life : List.of(firstLife, secondLife)) {
             String mine = life == firstLife ? "first" : "second";
