@@ -3,13 +3,12 @@ package org.crdt4j.net.node;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.Faults.Incident;
 import org.crdt4j.replica.BrokenRules;
@@ -18,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** A random schedule for a cluster of 3 to 7 nodes: updates and faults, then a quiet phase in which all guarantees must hold. */
 final class ClusterSchedule {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration OPERATORS_DELAY = Duration.ofMinutes(2);
     private static final int MOST_SKEW_MILLIS = 20_000;
     private static final int DAY_MILLIS = 86_400_000;
 
     /** The result of a schedule. */
-    record Story(long traceHash, long updates, long frames, Map<Incident, Integer> incidents) {}
+    record Story(long traceHash, long updates, long frames, int retired, Map<Incident, Integer> incidents) {}
 
     private final SplittableRandom random;
     private final Faults faults;
@@ -42,6 +42,7 @@ final class ClusterSchedule {
     private final int[] ports;
     private final boolean knowsAll;
     private long identities = 1000;
+    private int retired;
 
     private ClusterSchedule(long seed, Faults faults, @Nullable BrokenRules broken) {
         random = new SplittableRandom(seed);
@@ -82,7 +83,11 @@ final class ClusterSchedule {
         }
         schedule.settle();
         return new Story(
-                schedule.cluster.traceHash(), schedule.ledger.size(), schedule.cluster.frames, schedule.incidents);
+                schedule.cluster.traceHash(),
+                schedule.ledger.size(),
+                schedule.cluster.frames,
+                schedule.retired,
+                schedule.incidents);
     }
 
     /** Runs a schedule whose faults are derived from its seed. */
@@ -161,15 +166,9 @@ final class ClusterSchedule {
         }
     }
 
-    /*
-     * Writes with a time far ahead are corrected by the replica that made them. A replica that may have lost them cannot do that, see
-     * docs/production.md.
-     */
+    /* The first jump of a schedule may be by a day, and every other one after it. */
     private int furthestJump() {
-        Set<Incident> losses =
-                EnumSet.of(Incident.LOST_DISK, Incident.RESTORED_BACKUP, Incident.CLONED_DISK, Incident.TORN_TAIL);
-        boolean keepsWrites = Collections.disjoint(losses, faults.incidents());
-        return keepsWrites && random.nextBoolean() ? DAY_MILLIS : MOST_SKEW_MILLIS;
+        return incidents.getOrDefault(Incident.CLOCK_JUMP, 0) % 2 == 1 ? DAY_MILLIS : MOST_SKEW_MILLIS;
     }
 
     private void doubt() {
@@ -185,13 +184,33 @@ final class ClusterSchedule {
         sites.forEach(site -> site.setClock(skew()));
         sites.stream().filter(site -> !site.isUp()).forEach(this::start);
         long end = cluster.now + PATIENCE.toNanos();
+        long operatorComes = cluster.now + OPERATORS_DELAY.toNanos();
         do {
             while (cluster.now < end && !ConvergenceCheck.agree(sites)) {
                 cluster.run(Duration.ofSeconds(1));
+                if (cluster.now > operatorComes && incidents.containsKey(Incident.CLOCK_JUMP)) {
+                    retireThoseThatNeverReturn();
+                }
             }
             cluster.run(Duration.ofSeconds(2)); // messages that a slow node sent before it stopped may still arrive
         } while (cluster.now < end && !ConvergenceCheck.agree(sites));
         observe();
         checkers.forEach(checker -> checker.conclude(sites));
+    }
+
+    /*
+     * Writes with a time far ahead are corrected by the replica that made them. If its identity is gone, the operator retires it where the writes are; see
+     * docs/production.md.
+     */
+    private void retireThoseThatNeverReturn() {
+        Set<Long> present = sites.stream().map(site -> site.replica().id().id()).collect(Collectors.toSet());
+        for (SimulatedSite site : sites) {
+            for (ReplicaId origin : site.replica().version().origins()) {
+                if (!present.contains(origin.id())) {
+                    site.replica().retire(origin);
+                    retired++;
+                }
+            }
+        }
     }
 }

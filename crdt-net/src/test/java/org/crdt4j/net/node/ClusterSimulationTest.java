@@ -32,15 +32,18 @@ final class ClusterSimulationTest {
         long end = only == null ? SCHEDULES : only + 1;
         long updates = 0;
         long frames = 0;
+        long withOperator = 0;
         Map<Incident, Integer> incidents = new EnumMap<>(Incident.class);
         for (long seed = first; seed < end; seed++) {
             ClusterSchedule.Story story = run(seed);
             updates += story.updates();
             frames += story.frames();
+            withOperator += Math.min(1, story.retired());
             story.incidents().forEach((incident, count) -> incidents.merge(incident, count, Integer::sum));
         }
         System.out.println("cluster simulation: every promise kept in " + (end - first) + " schedules, " + updates
-                + " updates, " + frames + " frames, " + incidents);
+                + " updates, " + frames + " frames, " + withOperator
+                + " schedules with late writes of replicas that had to be retired, " + incidents);
         if (only == null) {
             assertTrue(
                     updates > 10 * SCHEDULES && incidents.keySet().equals(Set.of(Incident.values())),
