@@ -79,6 +79,11 @@ record ApplicationStorage(Storage storage) implements JournalStorage {
         }
 
         @Override
+        public void execute(Runnable work) {
+            writer.execute(work);
+        }
+
+        @Override
         public void complete() {
             writer.complete();
         }

@@ -16,12 +16,22 @@ public interface SnapshotWriter extends AutoCloseable {
 
     /**
      * Whether the next part can be taken at once. If not, changes of the application go on without making one;
-     * a thread that takes large messages of peers still makes one.
+     * a thread that takes large messages of peers still makes one. After {@link #complete} it says whether the next snapshot can begin at once.
      *
      * @return true, unless a storage takes its time to write what it has
      */
     default boolean isReady() {
         return true;
+    }
+
+    /**
+     * Runs the encoding of a large object for this snapshot. A storage with a thread of its own runs it there, so that no update has to. Unlike the other
+     * methods, this one may be called by any thread at any time.
+     *
+     * @param work must be run, now or later; it throws nothing
+     */
+    default void execute(Runnable work) {
+        work.run();
     }
 
     /** Keeps all parts, one behind the other, in place of the last snapshot and of <em>all</em> records that were appended until now. */

@@ -75,7 +75,7 @@ final class ProtocolSimulation {
         versions = cast == Cast.OF_TWO_VERSIONS ? new Random(~seed) : null;
         successions = cast == Cast.WITHOUT_STORAGE ? new Random(~seed) : null;
         backups = cast == Cast.WITH_BACKUPS ? new Random(~seed) : null;
-        plan = SimulatedPlan.draw(random, rules, reusesIdentity, versions != null);
+        plan = SimulatedPlan.draw(random, rules, reusesIdentity);
         objects = SimulatedKinds.draw(random);
         if (cast == Cast.WITH_TEXTS) {
             objects.put("object1", new SimulatedTexts());

@@ -20,9 +20,7 @@ record SimulatedPlan(
         BatchLimits batchLimits,
         SyncRules rules) {
 
-    static SimulatedPlan draw(RandomGenerator random, SyncRules rules, boolean reusesIdentity, boolean mixesVersions) {
-        /* pieces of what cannot be read are not kept, so a replica that has some stored cannot go back */
-        int partBytes = mixesVersions ? BatchLimits.STANDARD.partBytes() : 1;
+    static SimulatedPlan draw(RandomGenerator random, SyncRules rules, boolean reusesIdentity) {
         int sites = 3 + random.nextInt(3);
         int steps = 150 + random.nextInt(250);
         return new SimulatedPlan(
@@ -41,14 +39,9 @@ record SimulatedPlan(
                                 random.nextInt(5),
                                 BatchLimits.STANDARD.listedRuns(),
                                 random.nextInt(5))
-                        .withParts(partBytes + random.nextInt(60), partDots(random, mixesVersions))
+                        .withParts(1 + random.nextInt(60), random.nextInt(3))
                         .withRecentEvents(List.of(0, 3, BatchLimits.STANDARD.recentEvents())
                                 .get(steps % 3)),
                 rules);
-    }
-
-    private static int partDots(RandomGenerator random, boolean mixesVersions) {
-        int few = random.nextInt(3);
-        return mixesVersions ? BatchLimits.STANDARD.partDots() : few;
     }
 }

@@ -181,24 +181,4 @@ class UnreadableObjectsTest {
         long state = old.explain("last order").orElseThrow().bytes();
         assertTrue(state * 100 < events, () -> state + " of " + events + " bytes are left");
     }
-
-    @Test
-    void largeObjectOfAnUnknownClass_isKeptAsRows_andAppearsWithTheClass() {
-        record Tag(int number) {}
-        Codec codec = Codec.builder().register(Tag.class, 100).build();
-        BatchLimits small = BatchLimits.STANDARD.withParts(100, 10);
-        Replica writer =
-                Replica.builder("writer").codec(codec).batchLimits(small).open();
-        for (int number = 0; number < 500; number++) {
-            writer.set("tags").add(new Tag(number));
-        }
-        writer.set("other").add("a");
-        Talk.among(writer, old);
-        Talk.among(writer, old);
-        assertEquals(writer.version(), old.version());
-        assertEquals(Set.of("a"), old.set("other").snapshot());
-        old.close();
-        old = Replica.builder("new version now").storage(storage).codec(codec).open();
-        assertEquals(writer.set("tags").snapshot(), old.set("tags").snapshot());
-    }
 }

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.journal;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
@@ -19,7 +18,6 @@ import org.crdt4j.replica.objects.KeptMessages;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
-import org.crdt4j.replica.protocol.LargePart;
 import org.crdt4j.replica.protocol.PieceStream;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +49,14 @@ public final class Checkpoint {
     /* a kind and a length before each part */
     static final int PART_HEADER_BYTES = 1 + Integer.BYTES;
 
-    /* so many changes of the application leave a large object to threads that bring messages of peers */
-    private static final int PATIENCE = 200;
+    /* messages of a large object, and how each is written */
+    private record Pieces(Iterator<? extends Message> messages, BiConsumer<Message, PendingParts> writer) {}
 
     private final ReplicaState state;
     private final Codec codec;
-    private final ByteArrayOutputStream portion = new ByteArrayOutputStream();
-    private final Deque<Iterator<? extends Message>> pieces;
+    private final Codec partCodec;
+    private final PendingParts portion = new PendingParts();
+    private final Deque<Pieces> pieces = new ArrayDeque<>();
     private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LargePart large;
     private String next = "";
@@ -69,36 +68,41 @@ public final class Checkpoint {
     Checkpoint(ReplicaState state) {
         this.state = state;
         this.codec = state.codec();
-        this.pieces = new ArrayDeque<>(state.assemblies().pieces(codec));
-        put(HEAD, codec.encode(Recovery.HEAD, new Recovery.Head(state.id(), state.mark())));
-    }
-
-    private void put(byte kind, byte[] part) {
-        put(kind, part, portion);
-    }
-
-    private static void put(byte kind, byte[] part, ByteArrayOutputStream out) {
-        out.write(kind);
-        out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
-        out.writeBytes(part);
+        this.partCodec = state.batchLimits().partCodec(codec);
+        state.assemblies().pieces(codec).forEach(this::addPieces);
+        portion.put(HEAD, codec.encode(Recovery.HEAD, new Recovery.Head(state.id(), state.mark())));
     }
 
     private void put(UnreadableEntry entry) {
-        for (Message message : entry.messages().all()) {
+        List<Message> messages = entry.messages().stored();
+        VersionVector clock = entry.clock().vector();
+        BiConsumer<Message, PendingParts> writer = (message, out) -> {
             byte[] bytes = codec.plain().encode(MessageFormat.INSTANCE, message);
-            UnreadableObjects.Kept kept = new UnreadableObjects.Kept(
-                    entry.name(), entry.type().name(), entry.clock().vector(), bytes);
-            put(KEPT, codec.encode(Recovery.KEPT, kept));
+            out.put(
+                    KEPT,
+                    codec.encode(
+                            Recovery.KEPT,
+                            new UnreadableObjects.Kept(
+                                    entry.name(), entry.type().name(), clock, bytes)));
+        };
+        if (entry.messages().hasPieces()) {
+            pieces.add(new Pieces(messages.iterator(), writer));
+        } else {
+            messages.forEach(message -> writer.accept(message, portion));
         }
+    }
+
+    private void addPieces(Iterator<? extends Message> row) {
+        pieces.add(new Pieces(row, (piece, out) -> out.put(MESSAGE, codec.encode(MessageFormat.INSTANCE, piece))));
     }
 
     /** Takes a record that was kept meanwhile. */
     void add(byte[] record) {
-        put(RECORD, record);
+        portion.putCopy(RECORD, record);
     }
 
     /** The next portion: what was put aside, and some objects; at least twice as much of them, or what comes meanwhile could be more than is done. */
-    byte[] next() {
+    List<byte[]> next() {
         long full = portion.size() + Math.max(state.batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
                 state.objects().between(next, "").iterator();
@@ -127,71 +131,71 @@ public final class Checkpoint {
         return taken();
     }
 
-    private void beginPieces(Iterator<? extends Message> row, long wantedBytes) {
-        if (!row.hasNext()) {
+    private void beginPieces(Pieces row, long wantedBytes) {
+        if (!row.messages.hasNext()) {
             pieces.remove();
             return;
         }
-        large = new LargePart(
-                PATIENCE,
-                () -> {
-                    ByteArrayOutputStream made = new ByteArrayOutputStream();
-                    while (row.hasNext() && made.size() < wantedBytes) {
-                        put(MESSAGE, codec.encode(MessageFormat.INSTANCE, row.next()), made);
-                    }
-                    return made.toByteArray();
-                },
-                made -> portion.writeBytes(made.get()));
+        Supplier<PendingParts> encoder = () -> {
+            PendingParts made = new PendingParts();
+            while (row.messages.hasNext() && made.size() < wantedBytes) {
+                row.writer.accept(row.messages.next(), made);
+            }
+            return made;
+        };
+        large = new LargePart(encoder, made -> portion.putAll(made.get()));
     }
 
+    /* What fits into a message is kept as one row, which the first release reads. Only a short row is encoded under the lock. */
     private void put(ObjectEntry<?, ?, ?> entry) {
-        if (entry.isTooLarge(VersionVector.empty()) && entry.floor().isEmpty()) {
+        VersionVector floor = entry.floor();
+        if (entry.isTooLarge(VersionVector.empty()) || !putShort(entry)) {
             Supplier<Message.Row> row = entry.frozenRow(codec);
             large = new LargePart(
-                    PATIENCE, () -> codec.encode(Recovery.ROW, row.get()), made -> putWholeOrInPieces(entry, made));
-            return;
+                    () -> putRow(row.get(), floor, new PendingParts()), made -> putWholeOrInPieces(entry, floor, made));
         }
+    }
+
+    private boolean putShort(ObjectEntry<?, ?, ?> entry) {
         try {
-            Message.Row row = entry.row(VersionVector.empty(), codec);
-            if (entry.floor().isEmpty()) {
-                put(OBJECT, codec.encode(Recovery.ROW, row));
-                objects++;
-            } else {
-                Message message =
-                        KeptMessages.rows(KeptMessages.NO_ANSWER, row.above(entry.floor()), VersionVector.empty());
-                put(MESSAGE, codec.encode(MessageFormat.INSTANCE, message));
-            }
+            putRow(entry.row(VersionVector.empty(), partCodec), entry.floor(), portion);
+        } catch (RuntimeException tooLargeOrWorse) {
+            return false;
+        }
+        count(entry.floor());
+        return true;
+    }
+
+    private PendingParts putRow(Message.Row row, VersionVector floor, PendingParts out) {
+        if (floor.isEmpty()) {
+            out.put(OBJECT, codec.encode(Recovery.ROW, row));
+        } else {
+            Message message = KeptMessages.rows(KeptMessages.NO_ANSWER, row.above(floor), VersionVector.empty());
+            out.put(MESSAGE, codec.encode(MessageFormat.INSTANCE, message));
+        }
+        return out;
+    }
+
+    /* the end declares the parts of the kind OBJECT */
+    private void count(VersionVector floor) {
+        if (floor.isEmpty()) {
+            objects++;
+        }
+    }
+
+    private void putWholeOrInPieces(ObjectEntry<?, ?, ?> entry, VersionVector floor, Supplier<PendingParts> made) {
+        try {
+            portion.putAll(made.get());
+            count(floor);
         } catch (RuntimeException tooLargeOrWorse) {
             putInPieces(entry);
         }
     }
 
-    private void putWholeOrInPieces(ObjectEntry<?, ?, ?> entry, Supplier<byte[]> made) {
-        byte[] row;
-        try {
-            row = made.get();
-        } catch (RuntimeException tooLargeOrWorse) {
-            putInPieces(entry);
-            return;
-        }
-        put(OBJECT, row);
-        objects++;
-    }
-
-    /** Does what needs no lock of the replica; {@link #next} goes on when it is done. */
-    void work(boolean isPatient) {
-        LargePart awaited = large;
-        if (awaited != null) {
-            awaited.make(isPatient);
-        }
-    }
-
-    /** The same; returns when {@link #next} can go on. */
-    void workAll() {
-        LargePart awaited = large;
-        if (awaited != null) {
-            awaited.await();
-        }
+    /** What {@link #next} waits for, and needs no lock of the replica; null if there is nothing. Thread-safe. */
+    @Nullable
+    LargePart awaited() {
+        return large;
     }
 
     /* all that can be encoded is kept */
@@ -200,7 +204,7 @@ public final class Checkpoint {
                 VersionVector.empty(),
                 codec,
                 failure -> failures.add(() -> state.withheld().add(entry, failure)));
-        pieces.add(new PieceStream(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
+        addPieces(new PieceStream(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
     }
 
     /* of values that were left out, by a thread without the lock */
@@ -213,7 +217,7 @@ public final class Checkpoint {
 
     private void putEnd() {
         List<AtomicEvents.Event> events = List.copyOf(state.atomicEvents().all());
-        put(
+        portion.put(
                 END,
                 codec.encode(
                         Recovery.END,
@@ -222,11 +226,9 @@ public final class Checkpoint {
         complete = true;
     }
 
-    private byte[] taken() {
-        byte[] taken = portion.toByteArray();
-        portion.reset();
-        bytes += taken.length;
-        return taken;
+    private List<byte[]> taken() {
+        bytes += portion.size();
+        return portion.take();
     }
 
     ReplicaState state() {

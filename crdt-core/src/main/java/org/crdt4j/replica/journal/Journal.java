@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.journal;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.error.LimitExceededException;
@@ -20,7 +22,7 @@ public final class Journal {
     private long recordBytes;
     private long snapshotBytes;
     private volatile @Nullable Checkpoint checkpoint;
-    private JournalStorage.@Nullable Snapshot writer;
+    private volatile JournalStorage.@Nullable Snapshot writer;
     private volatile JournalStorage.@Nullable Snapshot completed;
 
     /* whether the records cannot stay, since they are of another identity */
@@ -136,16 +138,26 @@ public final class Journal {
      */
     public void work(boolean isPatient) {
         Checkpoint current = checkpoint;
-        if (current != null) {
-            current.work(isPatient);
+        LargePart awaited = current == null ? null : current.awaited();
+        if (awaited == null) {
+            return;
+        }
+        JournalStorage.Snapshot begun = writer; // null for a moment, while the first portion is made
+        if (!isPatient) {
+            awaited.make();
+        } else if (begun != null && awaited.pass()) {
+            begun.execute(awaited::make);
         }
     }
 
-    /** The same; returns when the next portion can be made. */
+    /** The same; returns when the next portion can be made without waiting, also the first one. */
     public void workAll() {
         Checkpoint current = checkpoint;
-        if (current != null) {
-            current.workAll();
+        LargePart awaited = current == null ? null : current.awaited();
+        if (awaited != null) {
+            awaited.await();
+        } else if (current == null && !failed) {
+            settle();
         }
     }
 
@@ -156,7 +168,7 @@ public final class Journal {
      */
     public boolean advanceIfDue(ReplicaState state, ReplicaCounters counters, boolean isPatient) {
         boolean due = isDue();
-        if (due && !(isPatient && writer != null && !writer.isReady())) {
+        if (due && isStorageReady(isPatient)) {
             try {
                 advance(state);
             } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
@@ -164,6 +176,13 @@ public final class Journal {
             }
         }
         return due;
+    }
+
+    /* a storage cannot begin a snapshot while the one before is on its way to the disk */
+    private boolean isStorageReady(boolean isPatient) {
+        JournalStorage.Snapshot begun = writer;
+        JournalStorage.Snapshot last = completed;
+        return begun != null ? !isPatient || begun.isReady() : last == null || last.isReady();
     }
 
     /** Returns when the snapshot that was completed last survives. */
@@ -189,10 +208,10 @@ public final class Journal {
         }
     }
 
-    private byte[] portion(Checkpoint current) {
+    private List<byte[]> portion(Checkpoint current) {
         boolean made = false;
         try {
-            byte[] portion = current.next();
+            List<byte[]> portion = current.next();
             made = true;
             return portion;
         } finally {
@@ -202,7 +221,7 @@ public final class Journal {
         }
     }
 
-    private boolean keep(Checkpoint made, byte[] portion) {
+    private boolean keep(Checkpoint made, List<byte[]> portion) {
         if (made.lacksValues()) {
             giveUp();
             if (isNeeded) {
@@ -210,27 +229,30 @@ public final class Journal {
             }
             return true;
         }
-        if (writer != null) {
-            checkRoom(writer, portion);
+        if (writer == null) {
+            guarded(() -> writer = storage.beginSnapshot());
         }
-        guarded(() -> {
-            if (writer == null) {
-                writer = storage.beginSnapshot();
-            }
-            writer.add(portion);
-            if (made.isComplete()) {
-                writer.complete();
-                if (isNeeded) {
-                    writer.settle();
-                }
-                completed = writer;
-                writer = null;
-                checkpoint = null;
-                snapshotBytes = made.bytes();
-                recordBytes = 0;
-            }
-        });
+        JournalStorage.Snapshot begun = Objects.requireNonNull(writer);
+        for (byte[] part : portion) {
+            checkRoom(begun, part);
+            guarded(() -> begun.add(part));
+        }
+        if (made.isComplete()) {
+            guarded(() -> complete(made, begun));
+        }
         return made.isComplete();
+    }
+
+    private void complete(Checkpoint made, JournalStorage.Snapshot snapshot) {
+        snapshot.complete();
+        if (isNeeded) {
+            snapshot.settle();
+        }
+        completed = snapshot;
+        writer = null;
+        checkpoint = null;
+        snapshotBytes = made.bytes();
+        recordBytes = 0;
     }
 
     private void checkRoom(JournalStorage.Snapshot snapshot, byte[] portion) {
@@ -255,9 +277,10 @@ public final class Journal {
     private void giveUp() {
         snapshotBytes = Math.max(snapshotBytes, recordBytes);
         checkpoint = null;
-        if (writer != null) {
-            writer.close();
+        JournalStorage.Snapshot begun = writer;
+        if (begun != null) {
             writer = null;
+            begun.close();
         }
     }
 

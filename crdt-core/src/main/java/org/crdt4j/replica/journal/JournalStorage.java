@@ -47,8 +47,11 @@ public interface JournalStorage {
         /** Takes the next part. */
         void add(byte[] part);
 
-        /** Whether the next part can be taken at once. */
+        /** Whether the next part can be taken at once; when it is complete, whether the next snapshot can begin. */
         boolean isReady();
+
+        /** Runs work that takes long, on a thread of the storage if it has one. Thread-safe. */
+        void execute(Runnable work);
 
         /** Puts all parts in place of the last snapshot and of all records until now. */
         void complete();

@@ -22,6 +22,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.WholeRow;
 import org.crdt4j.replica.protocol.Synchronizer;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
@@ -239,7 +240,8 @@ public final class Recovery {
                         head.mark.received().vector());
                 objects++;
             } else if (kind == Checkpoint.MESSAGE) {
-                synchronizer.restore(state.codec().decode(MessageFormat.INSTANCE, snapshot.part()));
+                Message message = state.codec().decode(MessageFormat.INSTANCE, snapshot.part());
+                synchronizer.restore(seenAt(head.mark.received().vector(), message));
             } else if (kind == Checkpoint.KEPT) {
                 unreadable.restore(state.codec().decode(KEPT, snapshot.part()));
             } else if (kind == Checkpoint.RECORD) {
@@ -261,6 +263,17 @@ public final class Recovery {
         end.events.forEach(state.atomicEvents()::add);
         state.visibility().publish();
         return head.id;
+    }
+
+    /* An object that cannot be read is passed on as it is stored. Peers then have to learn what was seen here and is not in it. */
+    private static Message seenAt(VersionVector version, Message object) {
+        if (object instanceof Message.Piece piece) {
+            return new Message.Piece(
+                    piece.whole(), piece.index(), piece.total(), version, piece.row(), piece.closing());
+        }
+        return object instanceof Message.Rows rows
+                ? new Message.Rows(rows.answer(), rows.index(), version, rows.rows(), rows.links())
+                : object;
     }
 
     private void restoreRecord(byte[] record, boolean mine) {
@@ -290,7 +303,7 @@ public final class Recovery {
         try {
             restoreRow(entry, row);
         } catch (IncompatibleTypeException reason) {
-            unreadable.keep(entry, row, seen, reason);
+            unreadable.keep(entry, WholeRow.of(row), seen, reason);
         }
     }
 

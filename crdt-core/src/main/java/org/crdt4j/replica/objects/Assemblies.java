@@ -3,6 +3,7 @@ package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
@@ -19,10 +22,10 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.message.ProtocolLevel;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that come in pieces and are not complete yet, beside the objects that they are about. Guarded by the replica's lock. */
@@ -53,6 +56,9 @@ public final class Assemblies {
                 Assembly<D> content,
                 HybridTimestamp latest,
                 VersionVector header);
+
+        /** The same for a row that cannot be read here. */
+        boolean keep(ObjectEntry<?, ?, ?> entry, WholeRow row, VersionVector header, IncompatibleTypeException reason);
     }
 
     /**
@@ -75,6 +81,11 @@ public final class Assemblies {
         /* the numbers of pieces that were united ahead of their turn, with the latest time in each */
         private final Map<Integer, HybridTimestamp> ahead = new HashMap<>();
 
+        /* the contents of pieces that cannot be read here, and why */
+        private final List<byte[]> undecoded = new ArrayList<>();
+        private @Nullable IncompatibleTypeException unreadable;
+        private boolean hasDecoded;
+
         private boolean closed;
 
         private Open(ObjectEntry<T, D, C> entry, BatchLimits batchLimits, long secret) {
@@ -86,12 +97,22 @@ public final class Assemblies {
         /** Unites a piece with those before it, if that is not done. Needs no other lock. */
         public synchronized void unite(Message.Piece piece, Codec codec, HybridTimestamp notAfter) {
             if (!closed && !joined.get(piece.index()) && !ahead.containsKey(piece.index())) {
-                ahead.put(piece.index(), unite(entry.decode(piece.row(), codec, notAfter)));
+                ahead.put(piece.index(), unite(piece.row(), row -> entry.decode(row, codec, notAfter)));
+                clock = clock.join(piece.row().clock()); // a snapshot may take the content before the piece is added
             }
         }
 
-        private HybridTimestamp unite(Decoded<D> decoded) {
+        private HybridTimestamp unite(Message.Row piece, Function<Message.Row, Decoded<D>> decoder) {
+            Decoded<D> decoded;
+            try {
+                decoded = decoder.apply(piece);
+            } catch (IncompatibleTypeException reason) {
+                unreadable = reason;
+                undecoded.add(piece.content());
+                return HybridTimestamp.ZERO;
+            }
             content.add(decoded.value());
+            hasDecoded = true;
             return decoded.latestTimestamp();
         }
 
@@ -104,7 +125,8 @@ public final class Assemblies {
             HybridTimestamp latestInIt = ahead.remove(piece.index());
             if (latestInIt == null) {
                 latestInIt = unite(
-                        LateTimes.decode(entry, notAfter, accepted -> entry.decode(piece.row(), codec, accepted)));
+                        piece.row(),
+                        row -> LateTimes.decode(entry, notAfter, accepted -> entry.decode(row, codec, accepted)));
             }
             note(piece.row(), latestInIt);
             joined.set(piece.index());
@@ -115,7 +137,7 @@ public final class Assemblies {
         /* a snapshot has other pieces than there were, with the same content in all */
         private synchronized void restore(Message.Piece piece, Codec codec) {
             content.mayRepeat();
-            note(piece.row(), unite(entry.decode(piece.row(), codec, HybridTimestamp.MAX)));
+            note(piece.row(), unite(piece.row(), row -> entry.decode(row, codec, HybridTimestamp.MAX)));
         }
 
         private void note(Message.Row row, HybridTimestamp latestInIt) {
@@ -131,14 +153,32 @@ public final class Assemblies {
 
         /* the object may have come, gone, or changed since the first piece */
         private synchronized boolean joinTo(
-                ObjectEntry<?, ?, ?> present, Message.Row closing, VersionVector header, Join join) {
+                ObjectEntry<?, ?, ?> present, Message.Row closing, VersionVector header, Codec codec, Join join) {
             closed = true;
             Message.Row row = closing.listing(leftOut.snapshot());
-            return join.join(present.as(entry.type()), row, content, latest, header);
+            IncompatibleTypeException reason = present instanceof UnreadableEntry kept ? kept.refusal() : unreadable;
+            if (reason == null) {
+                return join.join(present.as(entry.type()), row, content, latest, header);
+            }
+            List<byte[]> contents = new ArrayList<>(undecoded);
+            decodedPieces(CausalContext.empty(), codec).forEachRemaining(piece -> contents.add(piece.content()));
+            return join.keep(present, WholeRow.of(row, contents), header, reason);
         }
 
+        private Iterator<Message.Row> decodedPieces(CausalContext listed, Codec codec) {
+            return hasDecoded
+                    ? content.pieces(entry.name(), entry.type(), clock, listed, codec, batchLimits)
+                    : Collections.emptyIterator();
+        }
+
+        /* what is left out is listed by the decoded pieces, or else by the first of the others */
         private synchronized Iterator<Message.Row> pieces(Codec codec) {
-            return content.pieces(entry.name(), entry.type(), clock, leftOut.snapshot(), codec, batchLimits);
+            List<Message.Row> asTheyCame = new ArrayList<>();
+            for (byte[] piece : undecoded) {
+                CausalContext listed = hasDecoded || !asTheyCame.isEmpty() ? CausalContext.empty() : leftOut.snapshot();
+                asTheyCame.add(new Message.Row(entry.name(), entry.type().name(), clock, listed, piece));
+            }
+            return LargeRow.both(asTheyCame.iterator(), decodedPieces(leftOut.snapshot(), codec));
         }
     }
 
@@ -146,39 +186,15 @@ public final class Assemblies {
     private final long secret;
     private final Map<Message.AnswerId, Open<?, ?, ?>> open = new LinkedHashMap<>();
     private final Set<Message.AnswerId> finished = new LinkedHashSet<>();
-    private boolean asksForRows;
 
     Assemblies(BatchLimits batchLimits, long secret) {
         this.batchLimits = batchLimits;
         this.secret = secret;
     }
 
-    /**
-     * Has peers send rows instead of pieces, as to the first release, since there is something that cannot be read here: rows can be kept as they
-     * come.
-     */
-    public void askForRows() {
-        asksForRows = true;
-    }
-
-    /** Takes pieces again, since more may be readable now. */
-    public void askForPieces() {
-        asksForRows = false;
-    }
-
-    /** Which messages peers may send: those of the rules, or fewer. */
-    public long protocolLevel(SyncRules rules) {
-        return asksForRows ? ProtocolLevel.FIRST : rules.protocolLevel();
-    }
-
     /** The row to which a piece belongs, if others of it have come. */
     public Optional<Open<?, ?, ?>> begun(Message.Piece piece) {
         return Optional.ofNullable(open.get(piece.whole()));
-    }
-
-    /** Whether an object is on its way. */
-    boolean isBusy() {
-        return !open.isEmpty();
     }
 
     /**
@@ -247,16 +263,17 @@ public final class Assemblies {
      * @param last its last piece
      * @param entry the object now
      * @param header what the sender had seen
+     * @param codec for the content
      * @param join joins it
      * @return whether it was joined
      */
-    public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Join join) {
+    public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Codec codec, Join join) {
         Open<?, ?, ?> row = open.remove(last.whole());
         finished.add(last.whole());
         if (finished.size() > MOST_FINISHED) {
             finished.remove(finished.iterator().next());
         }
-        return row != null && row.joinTo(entry, last.row(), header, join);
+        return row != null && row.joinTo(entry, last.row(), header, codec, join);
     }
 
     /** The last piece of a row that is complete. */

@@ -3,7 +3,9 @@ package org.crdt4j.replica.objects;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Assembly<D extends Delta<D>> {
 
     /** Adds a piece; doing that twice does no harm. */
-    abstract void add(D piece);
+    public abstract void add(D piece);
 
     /**
      * All that was added. Nothing can be added any more.
@@ -65,7 +67,7 @@ public abstract class Assembly<D extends Delta<D>> {
 
     /* the deltas of a causal type are causal, which the compiler cannot see here */
     @SuppressWarnings({"unchecked", "rawtypes"})
-    static <D extends Delta<D>> Assembly<D> of(String name, CrdtType<?, D, ?> type, long secret) {
+    public static <D extends Delta<D>> Assembly<D> of(String name, CrdtType<?, D, ?> type, long secret) {
         return type instanceof CausalType<?, ?, ?> causal
                 ? new OfDots(causal, Fingerprint.hashName(name), secret)
                 : new OfDeltas<>(type);
@@ -81,6 +83,9 @@ public abstract class Assembly<D extends Delta<D>> {
         private @Nullable Fingerprint dots = Fingerprint.ZERO;
         private S store;
 
+        /* Each slice of an object has a greater clock than the one before. Pieces with equal clocks were passed on undecoded, and may overlap. */
+        private final Set<Long> clockSizes = new HashSet<>();
+
         OfDots(CausalType<?, S, ?> type, long object, long secret) {
             this.type = type;
             this.object = object;
@@ -89,7 +94,10 @@ public abstract class Assembly<D extends Delta<D>> {
         }
 
         @Override
-        void add(Causal<S> piece) {
+        public void add(Causal<S> piece) {
+            if (!piece.store().isEmpty() && !clockSizes.add(piece.context().size())) {
+                mayRepeat();
+            }
             store = store.join(piece.store().addition(), new JoinScope(DotCover.NONE, DotCover.NONE, owner));
             Fingerprint before = dots;
             if (before != null) {
@@ -151,7 +159,7 @@ public abstract class Assembly<D extends Delta<D>> {
         }
 
         @Override
-        void add(D piece) {
+        public void add(D piece) {
             Joined<D> last = new Joined<>(1, piece);
             while (!joined.isEmpty() && joined.getLast().pieces <= last.pieces) {
                 Joined<D> before = joined.removeLast();

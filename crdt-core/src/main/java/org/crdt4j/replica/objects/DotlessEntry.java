@@ -4,6 +4,7 @@ package org.crdt4j.replica.objects;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -38,13 +39,20 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     @Override
     public Message.Row row(VersionVector peerSaw, Codec codec) {
+        return frozenRow(peerSaw, codec).get();
+    }
+
+    @Override
+    public Supplier<Message.Row> frozenRow(Codec codec) {
+        return frozenRow(VersionVector.empty(), codec);
+    }
+
+    private Supplier<Message.Row> frozenRow(VersionVector peerSaw, Codec codec) {
         D content = hold(crdt -> crdt.deltaSince(peerSaw));
-        return new Message.Row(
-                name(),
-                type().name(),
-                clock().vector(),
-                isWhole(content) ? CausalContext.empty() : seenOf(peerSaw),
-                codec.plain().encode(type().format(), content));
+        VersionVector clock = clock().vector();
+        CausalContext leftOut = isWhole(content) ? CausalContext.empty() : seenOf(peerSaw);
+        return () -> new Message.Row(
+                name(), type().name(), clock, leftOut, codec.plain().encode(type().format(), content));
     }
 
     @Override
@@ -61,7 +69,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     /** The pieces of what was done here, for those who have all that was done before. */
     public Iterator<Message.Row> piecesOf(D delta, VersionVector before, Codec codec) {
-        CausalContext leftOut = isWhole(delta) ? CausalContext.empty() : seenOf(before);
+        CausalContext leftOut = seenOf(before); // or it would replace what is kept of an object that cannot be read
         return LargeRow.pieces(
                 name(),
                 type(),

@@ -2,7 +2,9 @@
 package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -23,13 +25,18 @@ public final class KeptMessages {
      *   RangeRows   without a row: a peer had nothing of the object
      * So each is true whenever it is applied, here or elsewhere, for messages may come late and in any order.
      *
-     * A whole state takes the place of what its sender had seen. */
+     * A whole state takes the place of what its sender had seen.
+     *
+     * A row that is larger than a message is kept as a Rows message with the content of its last piece, and the contents of the others beside it. It
+     * leaves this class only in pieces. */
 
     /** For a message that is no part of an answer. */
     public static final Message.AnswerId NO_ANSWER = new Message.AnswerId(new ReplicaId(0, 0), 0);
 
     private final String name;
     private final List<Message> messages = new ArrayList<>();
+    private final IdentityHashMap<Message, List<byte[]>> otherPieces = new IdentityHashMap<>();
+    private final List<byte[]> restoredPieces = new ArrayList<>();
     private long bytes;
 
     KeptMessages(String name) {
@@ -51,8 +58,56 @@ public final class KeptMessages {
         return name;
     }
 
+    /** The messages; of a row in pieces, see also {@link #contentsOf}. */
     public List<Message> all() {
         return messages;
+    }
+
+    /** The content of a row, or those of all of its pieces. */
+    public List<byte[]> contentsOf(Message.Rows rows) {
+        List<byte[]> contents = new ArrayList<>(otherPieces.getOrDefault(rows, List.of()));
+        contents.add(rows.rows().get(0).content());
+        return contents;
+    }
+
+    /** Whether some row can be sent only in pieces. */
+    public boolean hasPieces() {
+        return !otherPieces.isEmpty();
+    }
+
+    /** All messages as a snapshot has them; {@link #restore} takes them in this order. */
+    public List<Message> stored() {
+        List<Message> stored = new ArrayList<>();
+        for (Message message : messages) {
+            if (message instanceof Message.Rows rows && otherPieces.containsKey(rows)) {
+                stored.addAll(pieces(rows, rows.rows().get(0), NO_ANSWER));
+            } else {
+                stored.add(message);
+            }
+        }
+        return stored;
+    }
+
+    /* Each has the whole clock, which also tells a receiver that dots may come twice; see Assembly. */
+    private List<Message> pieces(Message.Rows rows, Message.Row last, Message.AnswerId whole) {
+        List<Message> pieces = new ArrayList<>();
+        for (byte[] content : otherPieces.getOrDefault(rows, List.of())) {
+            Message.Row row = new Message.Row(name, last.type(), last.clock(), CausalContext.empty(), content);
+            pieces.add(new Message.Piece(whole, pieces.size(), rows.header(), row));
+        }
+        pieces.add(new Message.Piece(whole, pieces.size(), pieces.size() + 1, rows.header(), last, null));
+        return pieces;
+    }
+
+    void restore(Message message) {
+        if (!(message instanceof Message.Piece piece)) {
+            add(message, List.of());
+        } else if (piece.isLast()) {
+            add(rows(NO_ANSWER, piece.row(), piece.header()), List.copyOf(restoredPieces));
+            restoredPieces.clear();
+        } else {
+            restoredPieces.add(piece.row().content());
+        }
     }
 
     /** The bytes of their contents. */
@@ -62,17 +117,15 @@ public final class KeptMessages {
 
     /** Whether a whole state would be much shorter: what has come besides the last one outweighs it, and some bytes more. */
     public boolean isLong(int someBytes) {
-        byte[] state = messages.isEmpty() || !leftOut(messages.get(0)).isEmpty() ? null : contentOf(messages.get(0));
-        int length = state == null ? 0 : state.length;
-        return bytes - length > (long) length + someBytes;
+        boolean hasState = !messages.isEmpty()
+                && messages.get(0) instanceof Message.Rows
+                && leftOut(messages.get(0)).isEmpty();
+        long length = hasState ? bytesOf(messages.get(0)) : 0;
+        return bytes - length > length + someBytes;
     }
 
-    private static byte @Nullable [] contentOf(Message message) {
-        return message instanceof Message.Rows rows ? rows.rows().get(0).content() : null;
-    }
-
-    /** Keeps a message, and drops those that it replaces. */
-    void add(Message message) {
+    /** Keeps a message, and drops those that it replaces. If it is the last piece of a row, the contents of the other pieces come with it. */
+    void add(Message message, List<byte[]> others) {
         if (messages.stream().anyMatch(each -> replaces(each, message))) {
             return;
         }
@@ -85,12 +138,18 @@ public final class KeptMessages {
             }
             messages.add(message);
         }
-        bytes = messages.stream().mapToLong(KeptMessages::bytesOf).sum();
+        otherPieces.keySet().removeIf(row -> messages.stream().noneMatch(each -> each == row));
+        if (!others.isEmpty()) {
+            otherPieces.put(message, others);
+        }
+        bytes = messages.stream().mapToLong(this::bytesOf).sum();
     }
 
-    private static long bytesOf(Message message) {
+    private long bytesOf(Message message) {
         if (message instanceof Message.Rows rows) {
-            return rows.rows().get(0).content().length;
+            return contentsOf(rows).stream()
+                    .mapToLong(content -> content.length)
+                    .sum();
         }
         return message instanceof Message.Fresh event ? event.length() : 0;
     }
@@ -152,6 +211,7 @@ public final class KeptMessages {
     /** The content of the object, if one row has all of it. */
     byte @Nullable [] whole() {
         return messages.size() == 1
+                        && !hasPieces()
                         && messages.get(0) instanceof Message.Rows rows
                         && rows.rows().get(0).leftOut().isEmpty()
                 ? rows.rows().get(0).content()
@@ -163,7 +223,7 @@ public final class KeptMessages {
         List<byte[]> contents = new ArrayList<>();
         for (Message message : messages) {
             if (message instanceof Message.Rows rows) {
-                contents.add(rows.rows().get(0).content());
+                contents.addAll(contentsOf(rows));
             } else if (message instanceof Message.Fresh event) {
                 contents.add(partOf(event).row().content());
             }
@@ -243,7 +303,11 @@ public final class KeptMessages {
     }
 
     /** What a peer lacks that has seen so much, to be sent before the {@linkplain #receipt receipt}. */
-    public List<Message> missingAt(VersionVector peerSaw, Message.AnswerId answer, UnaryOperator<Message.Fresh> alone) {
+    public List<Message> missingAt(
+            VersionVector peerSaw,
+            Message.AnswerId answer,
+            Supplier<Message.AnswerId> largeRows,
+            UnaryOperator<Message.Fresh> alone) {
         List<Message> missing = new ArrayList<>();
         List<Message.Fresh> events = new ArrayList<>();
         CausalContext before = CausalContext.empty();
@@ -257,7 +321,11 @@ public final class KeptMessages {
                 events.add(alone.apply(event));
             } else if (message instanceof Message.Rows rows) {
                 flush(events, missing);
-                missing.add(rows(answer, leavingOut(known, rows.rows().get(0)), rows.header()));
+                Message.Row row = leavingOut(known, rows.rows().get(0));
+                missing.addAll(
+                        otherPieces.containsKey(rows)
+                                ? pieces(rows, row, largeRows.get())
+                                : List.of(rows(answer, row, rows.header())));
             }
         }
         flush(events, missing);

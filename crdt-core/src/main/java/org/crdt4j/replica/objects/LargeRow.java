@@ -46,6 +46,21 @@ public final class LargeRow {
         };
     }
 
+    /** The rows of one iterator, then those of another. */
+    static Iterator<Message.Row> both(Iterator<Message.Row> first, Iterator<Message.Row> second) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return first.hasNext() || second.hasNext();
+            }
+
+            @Override
+            public Message.Row next() {
+                return first.hasNext() ? first.next() : second.next();
+            }
+        };
+    }
+
     /** The pieces of a row: first what it leaves out, then its content. */
     static <S extends DotStore<S>> Iterator<Message.Row> pieces(
             String name,

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.objects;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
@@ -40,7 +41,18 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
 
     /** Keeps a message. */
     public void add(Message message) {
-        messages.add(message);
+        add(message, List.of());
+    }
+
+    /** Keeps the last piece of a row, with the contents of its other pieces. */
+    public void add(Message message, List<byte[]> otherPieces) {
+        messages.add(message, otherPieces);
+        isRead = false;
+    }
+
+    /** Takes back the next of the messages that were {@linkplain KeptMessages#stored stored}. */
+    public void restore(Message message) {
+        messages.restore(message);
         isRead = false;
     }
 

@@ -49,7 +49,8 @@ abstract class Answer implements Iterator<byte[]> {
     /* what a peer has to have before the message that is being made; it counts as part of an answer that never ends */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.nextAnswer() : unfinished;
-        ready.addAll(messages.missingAt(peerSaw, unfinished, event -> UnreadableObjects.alone(event, state)));
+        ready.addAll(messages.missingAt(
+                peerSaw, unfinished, state::nextAnswer, event -> UnreadableObjects.alone(event, state)));
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {

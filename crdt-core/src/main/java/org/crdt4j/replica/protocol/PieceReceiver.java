@@ -6,13 +6,10 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.Metric;
-import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Takes rows that come in pieces. Guarded by the replica's lock. */
@@ -42,7 +39,7 @@ public final class PieceReceiver {
     Message receive(Message.Piece piece, VersionVector header, Consumer<Message> keep) {
         try {
             HybridTimestamp notAfter = state.clock().latestAcceptable();
-            if (!state.assemblies().add(piece, entryOf(piece.row()), state.codec(), notAfter)) {
+            if (!state.assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
                 return null;
             }
             if (!piece.isLast()) {
@@ -52,9 +49,6 @@ public final class PieceReceiver {
                 Message.Piece last = state.assemblies().last(piece.whole());
                 return join(last, header, keep) ? last.closing() : null;
             }
-        } catch (IncompatibleTypeException refusal) {
-            state.assemblies().askForRows();
-            counters.refused(refusal);
         } catch (CrdtException refusal) {
             counters.refused(refusal);
         }
@@ -75,12 +69,12 @@ public final class PieceReceiver {
     }
 
     private boolean join(Message.Piece last, VersionVector header) {
-        return state.assemblies().close(last, entryOf(last.row()), header, joins::join);
+        return state.assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
     }
 
     /** Takes a piece that was kept; the last one was kept only when the row was joined. */
     void restore(Message.Piece piece, VersionVector header) {
-        state.assemblies().restore(piece, entryOf(piece.row()), state.codec());
+        state.assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
         if (piece.isLast()) {
             if (!join(piece, header)) {
                 throw WireInput.corrupt(
@@ -97,17 +91,5 @@ public final class PieceReceiver {
         if (last.closing() instanceof Message.RangeRows part) {
             state.received().emptiedBy(part.seen());
         }
-    }
-
-    /* What cannot be read here is kept as rows, not as pieces. If it was received in pieces when it could be read, the storage opens only with its
-     * type. */
-    private ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
-        ObjectEntry<?, ?, ?> entry = unreadable.entryOf(row);
-        if (entry instanceof UnreadableEntry) {
-            throw new IncompatibleTypeException(
-                    "'" + row.name() + "' came in pieces, which cannot be kept without its type '" + row.type()
-                            + "': register it with Replica.builder(...).type(...)");
-        }
-        return entry;
     }
 }

@@ -117,15 +117,14 @@ public final class Replies {
     public byte[] rangePull(Message.Range range) {
         VersionVector header = range.isComparison()
                 ? range.header()
-                : ProtocolLevel.announcedIn(range.header(), state.assemblies().protocolLevel(state.rules()));
+                : ProtocolLevel.announcedIn(range.header(), state.rules().protocolLevel());
         return encode(new Message.RangePull(
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
     }
 
     /* the version, with which peers are also told what this replica can read */
     private VersionVector announcing() {
-        return ProtocolLevel.announcedIn(
-                state.shortVersion(), state.assemblies().protocolLevel(state.rules()));
+        return ProtocolLevel.announcedIn(state.shortVersion(), state.rules().protocolLevel());
     }
 
     /** What a peer lacks: the objects that changed, or a scan if some changes have left the index. */

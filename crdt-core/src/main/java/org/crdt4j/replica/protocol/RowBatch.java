@@ -15,9 +15,11 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.KeptMessages;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.UnencodableObjects;
 import org.crdt4j.replica.objects.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +161,10 @@ public final class RowBatch {
 
     private Message.@Nullable Row row(ObjectEntry<?, ?, ?> entry, Codec codec) {
         if (entry instanceof UnreadableEntry unreadable && !unreadable.isWhole()) {
+            if (unreadable.messages().hasPieces() && request.protocolLevel() < ProtocolLevel.PIECES) {
+                failed.put(entry, UnencodableObjects.tooLarge(entry));
+                return null;
+            }
             sendBefore.accept(unreadable.messages(), request.since());
             return unreadable
                     .messages()

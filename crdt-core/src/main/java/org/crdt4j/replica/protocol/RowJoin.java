@@ -11,25 +11,30 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.objects.Assemblies;
 import org.crdt4j.replica.objects.Assembly;
 import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
+import org.crdt4j.replica.objects.WholeRow;
 
 /** Joins a row into the object that it is about. Guarded by the replica's lock. */
-public final class RowJoin {
+public final class RowJoin implements Assemblies.Join {
 
     /* what takes long enough to join that readers get a copy meanwhile, in bytes */
     private static final int LARGE = 1 << 16;
 
     private final ReplicaState state;
     private final Scans scans;
+    private final UnreadableObjects unreadable;
 
-    RowJoin(ReplicaState state, Scans scans) {
+    RowJoin(ReplicaState state, Scans scans, UnreadableObjects unreadable) {
+        this.unreadable = unreadable;
         this.state = state;
         this.scans = scans;
     }
@@ -44,7 +49,8 @@ public final class RowJoin {
      * @param header what the sender had seen
      * @return false if the row leaves out what this replica has not got either
      */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
+    @Override
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
             ObjectEntry<T, D, C> entry,
             Message.Row row,
             Assembly<D> content,
@@ -111,6 +117,27 @@ public final class RowJoin {
                 }
             });
         }
+        return true;
+    }
+
+    /** Keeps a row that cannot be decoded; false if it leaves out what this replica has not got either. */
+    @Override
+    public boolean keep(
+            ObjectEntry<?, ?, ?> entry, WholeRow whole, VersionVector header, IncompatibleTypeException reason) {
+        Message.Row row = whole.row();
+        if (!state.reflects(entry, row.leftOut())) {
+            return false;
+        }
+        if (!state.contains(entry) && state.version().covers(row.clock())) {
+            return true; // all of it was here and has been dropped
+        }
+        VersionVector before = entry.clock().vector();
+        unreadable.keep(entry, whole, header.join(row.floor()), reason);
+        row.clock().forEach((origin, event) -> {
+            if (event > before.get(origin)) {
+                scans.forget(row.name(), origin, before.get(origin) + 1);
+            }
+        });
         return true;
     }
 

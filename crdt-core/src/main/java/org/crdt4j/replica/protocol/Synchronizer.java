@@ -26,6 +26,7 @@ import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.WholeRow;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the messages of the protocol and says what to reply. Not thread-safe, but for the replies, see {@link Replies}. */
@@ -62,7 +63,7 @@ public final class Synchronizer {
         this.replies = replies;
         this.unreadable = unreadable;
         this.comparison = comparison;
-        this.joins = new RowJoin(state, scans);
+        this.joins = new RowJoin(state, scans, unreadable);
         this.pieces = new PieceReceiver(state, counters, unreadable, joins);
         this.refusals = new Refusals(state, counters);
         this.fresh = new FreshEvents(state, counters, unreadable, this::checkIdentity);
@@ -258,27 +259,9 @@ public final class Synchronizer {
         try {
             decoded = LateTimes.decode(entry, notAfter, latest -> entry.decode(row, state.codec(), latest));
         } catch (IncompatibleTypeException reason) {
-            return keep(entry, row, header, reason);
+            return joins.keep(entry, WholeRow.of(row), header, reason);
         }
         return joins.join(entry, row, decoded, header);
-    }
-
-    private boolean keep(
-            ObjectEntry<?, ?, ?> entry, Message.Row row, VersionVector header, IncompatibleTypeException reason) {
-        if (!state.reflects(entry, row.leftOut())) {
-            return false;
-        }
-        if (!state.contains(entry) && state.version().covers(row.clock())) {
-            return true; // all of it was here and has been dropped
-        }
-        VersionVector before = entry.clock().vector();
-        unreadable.keep(entry, row, header.join(row.floor()), reason);
-        row.clock().forEach((origin, event) -> {
-            if (event > before.get(origin)) {
-                scans.forget(row.name(), origin, before.get(origin) + 1);
-            }
-        });
-        return true;
     }
 
     /* the row takes its place in the answer when all of it is joined */

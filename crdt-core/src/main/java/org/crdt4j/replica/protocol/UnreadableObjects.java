@@ -13,6 +13,7 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -22,8 +23,10 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.objects.Assembly;
 import org.crdt4j.replica.objects.KeptMessages;
 import org.crdt4j.replica.objects.KnownTypes;
 import org.crdt4j.replica.objects.LateTimes;
@@ -31,6 +34,7 @@ import org.crdt4j.replica.objects.ObjectContext;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
+import org.crdt4j.replica.objects.WholeRow;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps what cannot be read here, and reads it as soon as it can be. Guarded by the replica's lock. */
@@ -116,13 +120,14 @@ public final class UnreadableObjects {
 
     /** Keeps a row that cannot be decoded. */
     public void keep(
-            ObjectEntry<?, ?, ?> entry, Message.Row row, VersionVector header, IncompatibleTypeException reason) {
+            ObjectEntry<?, ?, ?> entry, WholeRow whole, VersionVector header, IncompatibleTypeException reason) {
+        Message.Row row = whole.row();
         VersionVector before = entry.clock().vector();
         CausalContext clock = CausalContext.of(row.clock());
         boolean saysNothing = !row.leftOut().isEmpty() && row.leftOut().covers(clock);
         UnreadableEntry kept = unreadable(entry, reason);
         if (!saysNothing) {
-            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, row, header));
+            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, row, header), whole.otherPieces());
         }
         kept.clock().addAll(clock);
         state.reindex(kept, before);
@@ -146,15 +151,34 @@ public final class UnreadableObjects {
         }
         UnreadableEntry kept = prepare(entry.name(), entry.type().name(), entry.clock(), reason);
         if (state.contains(entry)) {
-            Message.Row row = entry.row(VersionVector.empty(), state.codec());
-            kept.add(KeptMessages.rows(
-                    KeptMessages.NO_ANSWER, row, state.version().join(entry.floor())));
+            WholeRow whole = encoded(entry);
+            VersionVector seen = state.version().join(entry.floor());
+            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, whole.row(), seen), whole.otherPieces());
             state.replace(entry, kept);
             log(kept);
         } else {
             addNew(kept);
         }
         return kept;
+    }
+
+    private WholeRow encoded(ObjectEntry<?, ?, ?> entry) {
+        Codec codec = state.codec();
+        try {
+            return WholeRow.of(
+                    entry.row(VersionVector.empty(), codec.upTo(codec.limits().maxMessageBytes() / 2)));
+        } catch (LimitExceededException tooLarge) {
+            List<byte[]> contents = new ArrayList<>();
+            entry.pieces(VersionVector.empty(), codec, null).forEachRemaining(piece -> contents.add(piece.content()));
+            return WholeRow.of(
+                    new Message.Row(
+                            entry.name(),
+                            entry.type().name(),
+                            entry.clock().vector(),
+                            CausalContext.empty(),
+                            new byte[0]),
+                    contents);
+        }
     }
 
     /* what was here before, and has been dropped, must not come back */
@@ -224,7 +248,7 @@ public final class UnreadableObjects {
         UnreadableEntry entry = present instanceof UnreadableEntry kept
                 ? kept
                 : prepare(stored.name(), stored.type(), new MutableCausalContext(), types.unknown(stored.type()));
-        entry.add(state.codec().decode(MessageFormat.INSTANCE, stored.message()));
+        entry.restore(state.codec().decode(MessageFormat.INSTANCE, stored.message()));
         if (present == null) {
             entry.clock().addAll(CausalContext.of(stored.clock()));
             state.add(entry);
@@ -245,7 +269,6 @@ public final class UnreadableObjects {
 
     /** Reads all objects that can be read now. */
     public void readAll() {
-        state.assemblies().askForPieces();
         List.copyOf(state.unreadable().values()).forEach(this::readAgain);
     }
 
@@ -333,12 +356,23 @@ public final class UnreadableObjects {
             VersionVector senderSaw = messages.seenBy(message);
             if (message instanceof Message.Rows rows) {
                 Message.Row row = rows.rows().get(0);
-                D content = noted(entry.decode(row, state.codec(), limit));
+                D content = decode(row, messages.contentsOf(rows), limit);
                 steps.add(() -> entry.join(row, content, senderSaw));
             } else {
                 steps.add(() -> entry.joinAbsence(senderSaw));
             }
             steps.add(() -> context.seeAlso(senderSaw));
+        }
+
+        private D decode(Message.Row row, List<byte[]> contents, HybridTimestamp limit) {
+            if (contents.size() == 1) {
+                return noted(entry.decode(row, state.codec(), limit));
+            }
+            Assembly<D> assembly = Assembly.of(entry.name(), entry.type(), state.secret());
+            for (byte[] content : contents) {
+                assembly.add(noted(entry.decode(WholeRow.withContent(row, content), state.codec(), limit)));
+            }
+            return assembly.whole(row.clock());
         }
 
         private D noted(Decoded<D> decoded) {

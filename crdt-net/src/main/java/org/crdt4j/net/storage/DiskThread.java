@@ -43,6 +43,11 @@ final class DiskThread {
         }
     }
 
+    /** Runs other work, which throws nothing. */
+    void execute(Runnable other) {
+        thread.execute(other);
+    }
+
     private void run() {
         isDue.set(false);
         try {

@@ -276,7 +276,7 @@ public final class DurableStorage implements Storage {
                 journal.append(record);
             }
             if (following != null) {
-                following.journal.append(record);
+                following.append(record);
             }
         } finally {
             appending.unlock();
@@ -307,7 +307,7 @@ public final class DurableStorage implements Storage {
         }
         try {
             if (following != null) {
-                following.journal.keep(durability);
+                following.keep(durability);
             }
             SnapshotFile making = unfinished;
             if (making != null && making.isTooFast()) {
@@ -376,22 +376,23 @@ public final class DurableStorage implements Storage {
 
         @Override
         public boolean isReady() {
-            return file.isReady();
+            return complete ? next == null : file.isReady();
+        }
+
+        @Override
+        public void execute(Runnable work) {
+            diskThread.execute(work);
         }
 
         @Override
         public void complete() {
-            try {
-                unfinished = null;
-                complete = true;
-                next = new NextGeneration(disk, directory, file, generation + 1);
-                if (!writing) { // nothing may be appended to what was found
-                    settle();
-                }
-                diskThread.wake();
-            } catch (IOException failure) {
-                throw failed(failure);
+            unfinished = null;
+            complete = true;
+            next = new NextGeneration(disk, directory, file, generation + 1);
+            if (!writing) { // nothing may be appended to what was found
+                settle();
             }
+            diskThread.wake();
         }
 
         @Override
@@ -420,17 +421,17 @@ public final class DurableStorage implements Storage {
     private void settle() throws IOException {
         NextGeneration following = next;
         if (following != null) {
-            following.settle(() -> begin(following));
+            following.settle(made -> begin(following.number, made));
         }
     }
 
-    private void begin(NextGeneration following) throws IOException {
+    private void begin(long number, JournalFile made) throws IOException {
         JournalFile before = journal;
         long last = generation;
         appending.lock();
         try {
-            journal = following.journal;
-            generation = following.number;
+            journal = made;
+            generation = number;
             next = null;
         } finally {
             appending.unlock();

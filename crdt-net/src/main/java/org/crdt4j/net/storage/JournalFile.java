@@ -26,6 +26,9 @@ final class JournalFile implements Closeable {
 
     private static final int ROOM_BYTES = 1 << 20;
 
+    /* Behind a record of this size there is no more room than that: more such records are likely, and each byte would be written twice. */
+    private static final int LARGE_BYTES = 1 << 16;
+
     private final Path file;
     private final Disk.Opened opened;
     private final Queue<ByteBuffer> waiting = new ConcurrentLinkedQueue<>();
@@ -56,7 +59,7 @@ final class JournalFile implements Closeable {
             opened.truncate(0);
             opened.write(JournalRecord.mark(disk.place(file, snapshot)), 0);
             JournalFile journal = new JournalFile(file, opened, JournalRecord.FIRST, JournalRecord.FIRST);
-            journal.makeRoom(JournalRecord.FIRST + 1);
+            journal.makeRoom(JournalRecord.FIRST, ROOM_BYTES);
             created = true;
             return journal;
         } finally {
@@ -139,10 +142,11 @@ final class JournalFile implements Closeable {
 
     private void write(ByteBuffer bytes) throws IOException {
         long after = written + bytes.remaining();
-        long needed = after < room ? bytes.remaining() : after + ROOM_BYTES - room;
+        int more = bytes.remaining() < LARGE_BYTES ? ROOM_BYTES : LARGE_BYTES;
+        long needed = after < room ? bytes.remaining() : after + more - room;
         boolean done = false;
         try {
-            makeRoom(after);
+            makeRoom(after, more);
             opened.write(bytes, written);
             written = after;
             done = true;
@@ -162,14 +166,12 @@ final class JournalFile implements Closeable {
         }
     }
 
-    /* one zero more than what is asked for, so that the file never ends within a record that is whole */
-    private void makeRoom(long atLeast) throws IOException {
-        if (atLeast < room) {
-            return;
+    /* Zeros behind the place where a record will end, so that the file never ends within a record that is whole. */
+    private void makeRoom(long atLeast, int more) throws IOException {
+        if (atLeast >= room) {
+            opened.write(ByteBuffer.allocate(more), atLeast);
+            room = atLeast + more;
         }
-        long longer = atLeast + ROOM_BYTES;
-        opened.write(ByteBuffer.allocate((int) (longer - room)), room);
-        room = longer;
     }
 
     private void cutOff() {

@@ -136,17 +136,10 @@ final class Place {
         return Math.abs(changed - Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS)) > SAME_NANOS;
     }
 
-    /** Gives a file that is complete a time that every file system can keep. */
-    static FileTime setTime(Path file) throws IOException {
+    /** Gives a file that is complete and forced a time that every file system can keep, and has that written. */
+    static void settleTime(Path file) throws IOException {
         long now = Files.getLastModifiedTime(file).to(TimeUnit.SECONDS);
-        FileTime time = FileTime.from(now / SECONDS * SECONDS, TimeUnit.SECONDS);
-        Files.setLastModifiedTime(file, time);
-        return time;
-    }
-
-    /** Gives it that time once more, since some systems set another when they write to the disk, and has it written. */
-    static void forceTime(Path file, FileTime time) throws IOException {
-        Files.setLastModifiedTime(file, time);
+        Files.setLastModifiedTime(file, FileTime.from(now / SECONDS * SECONDS, TimeUnit.SECONDS));
         Interrupts.defer(() -> {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.force(true);

@@ -35,6 +35,7 @@ final class SnapshotFile implements Closeable {
     private final AtomicLong waitingBytes = new AtomicLong();
     private final ReentrantLock writing = new ReentrantLock();
     private volatile long adder;
+    private volatile int lastBytes;
     private volatile boolean closed;
     private long written = HEADER_BYTES;
     private long forced = HEADER_BYTES;
@@ -61,6 +62,7 @@ final class SnapshotFile implements Closeable {
     /** Takes a part, which does not change any more. It is written later. */
     void add(byte[] part) {
         adder = Thread.currentThread().getId();
+        lastBytes = part.length;
         waitingBytes.addAndGet(part.length);
         waiting.add(part);
     }
@@ -70,9 +72,9 @@ final class SnapshotFile implements Closeable {
         return waitingBytes.get() < MANY_WAITING;
     }
 
-    /** Whether very many parts wait, and this thread has added the last one: then it has to wait as well, or they would fill the memory. */
+    /** Whether this thread has added the last part behind very many others: then it has to wait as well, or they would fill the memory. */
     boolean isTooFast() {
-        return waitingBytes.get() > MOST_WAITING
+        return waitingBytes.get() - lastBytes > MOST_WAITING
                 && adder == Thread.currentThread().getId();
     }
 
