@@ -281,7 +281,29 @@ public final class Codec {
         }
     }
 
-    private static void checkName(String expected, String found) {
+    /**
+     * Returns an encoder for a stream of deltas over one reliable connection, whose messages are shorter than separate ones.
+     *
+     * @param <D> the kind of delta
+     * @param type the type
+     * @return a new encoder
+     */
+    public <D extends Delta<D>> DeltaEncoder<D> encoder(CrdtType<?, D, ?> type) {
+        return new DeltaEncoder<>(type, limits, classes, compressing);
+    }
+
+    /**
+     * Returns a decoder for the messages of one {@link #encoder}.
+     *
+     * @param <D> the kind of delta
+     * @param type the type
+     * @return a new decoder
+     */
+    public <D extends Delta<D>> DeltaDecoder<D> decoder(CrdtType<?, D, ?> type) {
+        return new DeltaDecoder<>(type, limits, classes);
+    }
+
+    static void checkName(String expected, String found) {
         if (!found.equals(expected)) {
             String shown = found.matches("[\\w().,-]{1,200}") ? found : "something else";
             throw new IncompatibleTypeException(

@@ -32,10 +32,22 @@ final class MessageReader implements WireInput {
         bytes.begin(message);
         notAfter = latestAccepted;
         int version = bytes.read();
+        if (version > Compression.MARK) {
+            throw new CorruptDataException("no valid message: its format version is " + version
+                    + ", or it continues a stream and needs a DeltaDecoder");
+        }
         if (version != Codec.FORMAT_VERSION) {
             throw new CorruptDataException("no valid message: its format version is " + version
                     + ", this library reads version " + Codec.FORMAT_VERSION);
         }
+    }
+
+    /** Begins the next message of a stream, whose first byte has been checked. */
+    void proceed(byte[] message, @Nullable HybridTimestamp latestAccepted) {
+        bytes.begin(message);
+        bytes.read();
+        notAfter = latestAccepted;
+        latest = HybridTimestamp.ZERO;
     }
 
     HybridTimestamp latest() {

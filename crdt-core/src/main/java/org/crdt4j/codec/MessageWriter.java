@@ -41,6 +41,12 @@ final class MessageWriter implements WireOutput {
         bytes.write(Codec.FORMAT_VERSION);
     }
 
+    /** Starts the next message of a stream, which refers to the replicas, dots and times of the earlier ones. */
+    void proceed(int first) {
+        bytes.reset();
+        bytes.write(first);
+    }
+
     byte[] toByteArray(boolean compressed) {
         bytes.checkSize();
         return compressed ? bytes.toCompressedArray() : bytes.toByteArray();

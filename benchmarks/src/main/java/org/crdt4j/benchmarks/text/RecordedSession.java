@@ -13,6 +13,7 @@ import java.util.zip.GZIPInputStream;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.DeltaEncoder;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.sequence.SequenceStore;
@@ -59,7 +60,8 @@ public class RecordedSession {
         }
         Text text = text(1);
         patches.forEach(patch -> deltas.add(apply(patch, text)));
-        deltas.forEach(delta -> updates.add(Codec.standard().encode(Text.type(), delta)));
+        DeltaEncoder<Causal<SequenceStore>> encoder = Codec.standard().encoder(Text.type());
+        deltas.forEach(delta -> updates.add(encoder.encode(delta)));
         saved = Codec.standard().encode(Text.type(), text.state());
         check(text.value());
     }

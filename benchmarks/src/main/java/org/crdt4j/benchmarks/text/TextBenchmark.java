@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.DeltaDecoder;
+import org.crdt4j.codec.DeltaEncoder;
+import org.crdt4j.crdt.Causal;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedText;
+import org.crdt4j.sequence.SequenceStore;
 import org.crdt4j.sequence.Text;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -58,14 +62,15 @@ public class TextBenchmark {
         return text;
     }
 
-    /** Types each keystroke and encodes its delta. */
+    /** Types each keystroke and encodes its delta for a stream. */
     @Benchmark
     @OperationsPerInvocation(RecordedSession.KEYSTROKES)
     public Object typeAndEncode(RecordedSession session) {
         Text text = RecordedSession.text(1);
         List<byte[]> updates = new ArrayList<>(session.patches.size());
+        DeltaEncoder<Causal<SequenceStore>> encoder = Codec.standard().encoder(Text.type());
         for (RecordedSession.Patch patch : session.patches) {
-            updates.add(Codec.standard().encode(Text.type(), RecordedSession.apply(patch, text)));
+            updates.add(encoder.encode(RecordedSession.apply(patch, text)));
         }
         return updates;
     }
@@ -75,8 +80,9 @@ public class TextBenchmark {
     @OperationsPerInvocation(RecordedSession.KEYSTROKES)
     public Object decodeAndFollow(RecordedSession session) {
         Text text = RecordedSession.text(2);
+        DeltaDecoder<Causal<SequenceStore>> decoder = Codec.standard().decoder(Text.type());
         for (byte[] update : session.updates) {
-            text.join(Codec.standard().decode(Text.type(), update));
+            text.join(decoder.decode(update));
         }
         return text;
     }
