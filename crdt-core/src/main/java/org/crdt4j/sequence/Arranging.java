@@ -29,6 +29,11 @@ final class Arranging {
     private final long[] parents;
     private final long[] unders;
 
+    /* copied from the spans, which are visited in random order and would mostly not be in the cache: length, side, units */
+    private final int[] lengths;
+    private final boolean[] lefts;
+    private final @Nullable Object[] contents;
+
     private final int[] parentSpans;
     private final int[] childrenOf;
     private final int[] children;
@@ -43,6 +48,9 @@ final class Arranging {
         names = new long[size];
         parents = new long[size];
         unders = new long[size];
+        lengths = new int[size];
+        lefts = new boolean[size];
+        contents = new Object[size];
         parentSpans = new int[size];
         childrenOf = new int[size + 2];
         children = new int[size];
@@ -60,6 +68,9 @@ final class Arranging {
             }
             names[index] = authors.find(origin, span.first());
             unders[index] = UNSEEN;
+            lengths[index] = span.length();
+            lefts[index] = span.left();
+            contents[index] = span.units();
         }
         for (int index = 0; index < size; index++) {
             Dot parent = spans.get(index).parent();
@@ -166,7 +177,7 @@ final class Arranging {
     }
 
     private boolean has(int span, long name) {
-        return name - names[span] < spans.get(span).length();
+        return name - names[span] < lengths[span];
     }
 
     /* of two that hang on one element, left ones first, then from left to right */
@@ -180,7 +191,7 @@ final class Arranging {
     }
 
     private boolean isLeft(int span) {
-        return spans.get(span).left() && parents[span] != Authors.START;
+        return lefts[span] && parents[span] != Authors.START;
     }
 
     private int offset(int child) {
@@ -210,7 +221,7 @@ final class Arranging {
     /* the elements of a span from an offset on, with all that hangs on them; of the first of them perhaps not what hangs left */
     private void visit(int span, int offset, int child, boolean isLeftDone) {
         int end = childrenOf[span + 2];
-        int length = spans.get(span).length();
+        int length = lengths[span];
         if (child == end) {
             add(span, offset, length);
         } else if (isLeftDone) {
@@ -231,7 +242,7 @@ final class Arranging {
     }
 
     private void visitRight(int span, int offset, int child) {
-        boolean goesOn = offset + 1 < spans.get(span).length();
+        boolean goesOn = offset + 1 < lengths[span];
         long parent = names[span] + offset;
         int end = child;
         int rest = child;
@@ -255,7 +266,7 @@ final class Arranging {
 
     private void add(int span, int from, int to) {
         if (from < to) {
-            @Nullable Object units = spans.get(span).units();
+            @Nullable Object units = contents[span];
             packing.add(
                     names[span] + from,
                     units == null ? from - to : to - from,

@@ -9,7 +9,7 @@ final class Dividing {
     private Dividing() {}
 
     /**
-     * The leaves that take its place. The first keeps its number.
+     * The leaves that take its place. One of them keeps its id.
      *
      * @param full the full one, which may be edited
      * @param edited which of its runs was edited last: there is to be room beside it
@@ -36,6 +36,10 @@ final class Dividing {
         Leaf rest = full.takeFrom(run, offset, nextId);
         if (edited >= run) {
             full.trim();
+        }
+        if (rest.size() > full.size()) {
+            rest.id = full.id; // the index has to be updated for the leaf with the new id
+            full.id = nextId;
         }
         return List.of(full, rest);
     }

@@ -15,7 +15,7 @@ final class Leaf {
      * least and greatest, so most leaves can be passed over when an element is looked for without an index. */
 
     final Owner key;
-    final int id;
+    int id;
     final Content content;
 
     /* of each run: its first name; the nearest element in whose right subtree the first is; the parent of the first if it is a left child, else the

@@ -165,8 +165,20 @@ final class Leaves {
         size += added;
         put(at, parts);
         finger = BEGINNING;
-        sumFrom(at / GROUP);
+        if (added == 1 && sums.length * GROUP >= leaves.length) {
+            shiftSums(at);
+        } else {
+            sumFrom(at / GROUP);
+        }
         return added;
+    }
+
+    /* After a leaf was divided in two, each group from there on has passed its last leaf to the next. */
+    private void shiftSums(int at) {
+        for (int group = at / GROUP + 1; group * GROUP < size; group++) {
+            sums[group - 1] -= shown[group * GROUP];
+            sums[group] += shown[group * GROUP];
+        }
     }
 
     private void put(int at, List<Leaf> parts) {

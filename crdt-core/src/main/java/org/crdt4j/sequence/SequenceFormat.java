@@ -41,12 +41,11 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         Elements elements = store.all();
         List<Stretch> stretches = elements.stretches();
         out.writeCount(store.isPartial() ? 1 : 0);
-        writeNames(stretches, out);
+        writeHeads(stretches, out);
         long visible = 0;
         for (Stretch stretch : stretches) {
-            int removed = stretch.first.isRemoved() ? 1 : 0;
-            out.writeCount(stretch.length * KINDS + kindOf(stretch.first) + removed);
-            visible += removed == 1 ? 0 : stretch.length;
+            out.writeCount(stretch.length);
+            visible += stretch.first.isRemoved() ? 0 : stretch.length;
         }
         for (Stretch stretch : stretches) {
             Dot parent = stretch.first.parent();
@@ -63,7 +62,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         }
     }
 
-    private static void writeNames(List<Stretch> stretches, WireOutput out) {
+    private static void writeHeads(List<Stretch> stretches, WireOutput out) {
         List<Integer> ends = new ArrayList<>();
         for (int index = 1; index <= stretches.size(); index++) {
             if (index == stretches.size()
@@ -78,7 +77,8 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
             out.writeSize(end - start);
             long last = 0;
             for (Stretch stretch : stretches.subList(start, end)) {
-                out.writeCount(stretch.first.first() - last - 1);
+                long gap = stretch.first.first() - last - 1;
+                out.writeCount(gap * KINDS + kindOf(stretch.first) + (stretch.first.isRemoved() ? 1 : 0));
                 last = stretch.first.first() + stretch.length - 1;
             }
             start = end;
@@ -112,38 +112,48 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         return units;
     }
 
+    /** What has been read of a stretch. */
+    private static final class Head {
+        private final ReplicaId origin;
+        private final long gap;
+        private final int kind;
+        private final boolean isRemoved;
+        private long first;
+        private int length;
+        private @Nullable Dot parent;
+
+        Head(ReplicaId origin, long count) {
+            this.origin = origin;
+            gap = count / KINDS;
+            kind = (int) (count % KINDS) & ~1;
+            isRemoved = count % 2 == 1;
+        }
+    }
+
     @Override
     public SequenceStore read(WireInput in) {
         boolean partial = in.readFlag();
-        List<Dot> gaps = readNames(in);
-        long[] heads = new long[gaps.size()];
-        long visible = 0;
-        for (int index = 0; index < heads.length; index++) {
-            heads[index] = in.readCount();
-            long length = heads[index] / KINDS;
-            if (length == 0 || length > Integer.MAX_VALUE) {
-                throw WireInput.corrupt(length + " elements in a row");
-            }
-            visible += heads[index] % 2 == 0 ? length : 0;
+        List<Head> heads = readHeads(in);
+        long visible = readLengths(heads, in);
+        for (Head head : heads) {
+            head.parent = readParent(head.kind, head.origin, head.first, in);
         }
-        List<Span> spans = readSpans(gaps, heads, in);
         CausalContext removedElsewhere = WireFormat.context().read(in);
         checkBounds(removedElsewhere);
-        List<Span> present = new ArrayList<>(heads.length);
+        List<Span> spans = new ArrayList<>(heads.size());
         Object units = visible == 0 ? content.make(0) : content.read(visible, in);
         int at = 0;
-        for (int index = 0; index < heads.length; index++) {
-            Span span = spans.get(index);
-            boolean isRemoved = heads[index] % 2 == 1;
-            present.add(isRemoved ? span : span.with(content.slice(units, at, at + span.length())));
-            at += isRemoved ? 0 : span.length();
+        for (Head head : heads) {
+            boolean isLeft = head.kind == LEFT || head.kind == LEFT_OF_OTHER;
+            Object own = head.isRemoved ? null : content.slice(units, at, at + head.length);
+            spans.add(new Span(head.origin, head.first, head.length, head.parent, isLeft, own));
+            at += head.isRemoved ? 0 : head.length;
         }
-        return SequenceStore.of(new Elements(content, present, removedElsewhere), content, partial);
+        return SequenceStore.of(new Elements(content, spans, removedElsewhere), content, partial);
     }
 
-    /* of each stretch the replica, and the gap before it, more by one */
-    private static List<Dot> readNames(WireInput in) {
-        List<Dot> gaps = new ArrayList<>();
+    private static List<Head> readHeads(WireInput in) {
+        List<Head> heads = new ArrayList<>();
         ReplicaId last = null;
         for (int left = in.readSize(); left > 0; left--) {
             ReplicaId origin = in.readReplica();
@@ -152,15 +162,32 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
                 throw WireInput.corrupt("replicas of elements that are not ascending, or have none");
             }
             for (int count = 0; count < stretches; count++) {
-                long gap = in.readCount();
-                if (gap == Long.MAX_VALUE) {
-                    throw beyondBounds();
-                }
-                gaps.add(new Dot(origin, gap + 1));
+                heads.add(new Head(origin, in.readCount()));
             }
             last = origin;
         }
-        return gaps;
+        return heads;
+    }
+
+    /* Reads the lengths, computes the first number of each stretch, and returns the number of visible elements. */
+    private static long readLengths(List<Head> heads, WireInput in) {
+        long visible = 0;
+        Head previous = null;
+        for (Head head : heads) {
+            long length = in.readCount();
+            if (length == 0 || length > Integer.MAX_VALUE) {
+                throw WireInput.corrupt(length + " elements in a row");
+            }
+            head.length = (int) length;
+            head.first = head.gap
+                    + (previous != null && previous.origin.equals(head.origin) ? previous.first + previous.length : 1);
+            if (head.first + length - 1 > Authors.MOST) {
+                throw beyondBounds();
+            }
+            visible += head.isRemoved ? 0 : length;
+            previous = head;
+        }
+        return visible;
     }
 
     /** Refuses names that no element can have. */
@@ -174,26 +201,6 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
 
     static CorruptDataException beyondBounds() {
         return WireInput.corrupt("elements with numbers beyond all bounds");
-    }
-
-    /* without their units */
-    private static List<Span> readSpans(List<Dot> gaps, long[] heads, WireInput in) {
-        List<Span> spans = new ArrayList<>(heads.length);
-        long last = 0;
-        for (int index = 0; index < heads.length; index++) {
-            ReplicaId origin = gaps.get(index).replica();
-            last = index > 0 && origin.equals(gaps.get(index - 1).replica()) ? last : 0;
-            long first = last + gaps.get(index).counter();
-            int length = (int) (heads[index] / KINDS);
-            last = first + length - 1;
-            if (first < 1 || last < first || last > Authors.MOST) {
-                throw beyondBounds();
-            }
-            int kind = (int) (heads[index] % KINDS) & ~1;
-            boolean isLeft = kind == LEFT || kind == LEFT_OF_OTHER;
-            spans.add(new Span(origin, first, length, readParent(kind, origin, first, in), isLeft, null));
-        }
-        return spans;
     }
 
     private static @Nullable Dot readParent(int kind, ReplicaId origin, long first, WireInput in) {

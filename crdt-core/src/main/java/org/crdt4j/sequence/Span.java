@@ -112,10 +112,6 @@ record Span(
         return new Span(origin, first, length, parent, left, null);
     }
 
-    Span with(Object others) {
-        return new Span(origin, first, length, parent, left, others);
-    }
-
     Span below(@Nullable Dot other, boolean isLeft) {
         return new Span(origin, first, length, other, isLeft, units);
     }

@@ -8,7 +8,8 @@ final class Whereabouts {
 
     private final NameIndex names = new NameIndex();
 
-    /* of each leaf its place, by its number, and of each place the number of the leaf */
+    /* The position of each leaf by its id, and the id at each position. Leaves only move right, so a position is a lower bound that is
+     * corrected when it is used. */
     private int[] places;
     private int[] ids;
 
@@ -45,14 +46,22 @@ final class Whereabouts {
     /** Which leaf has an element if any has, -1 if none has. */
     int leafOf(long name) {
         int leaf = names.find(name);
-        return leaf < 0 ? leaf : places[leaf];
+        if (leaf < 0) {
+            return leaf;
+        }
+        int place = places[leaf];
+        while (ids[place] != leaf) {
+            place++;
+        }
+        places[leaf] = place;
+        return place;
     }
 
     void put(long name, int length, int leaf) {
         names.put(name, length, leaf);
     }
 
-    /** Notes that a leaf was divided, and keeps the first part. */
+    /** Records that the leaf at a position was divided. */
     void divided(Leaves leaves, int nextId, int at, int added) {
         if (nextId > places.length) {
             places = Arrays.copyOf(places, Math.max(nextId, 2 * places.length));
@@ -62,15 +71,12 @@ final class Whereabouts {
             ids = Arrays.copyOf(ids, size + (size >> 1));
         }
         System.arraycopy(ids, at + 1, ids, at + 1 + added, size - added - at - 1);
+        int kept = ids[at];
         for (int next = at; next <= at + added; next++) {
-            ids[next] = leaves.get(next).id;
-        }
-        for (int next = at; next < size; next++) {
-            places[ids[next]] = next;
-        }
-        for (int next = at + 1; next <= at + added; next++) {
             Leaf leaf = leaves.get(next);
-            for (int run = 0; run < leaf.size(); run++) {
+            ids[next] = leaf.id;
+            places[leaf.id] = next;
+            for (int run = 0; leaf.id != kept && run < leaf.size(); run++) {
                 names.put(leaf.name(run), leaf.length(run), leaf.id);
             }
         }

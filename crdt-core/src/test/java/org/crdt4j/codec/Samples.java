@@ -15,11 +15,11 @@ final class Samples {
 
     /** The bytes of a text that two replicas have edited, and of a list that two replicas have edited. */
     static final String TYPED = "00 02 00 0000000000000b0b 02 01 00 0e 01 00000000000a11ce 00 01 00 0e"
-            + " 00 02 00 04 00 00 01 00 01 04 00 00 01 00 0e 3d 4e 1c 0e 3d 4e 1c 07 0d 07 0d"
+            + " 00 02 00 04 02 01 12 04 01 04 02 01 12 04 01 05 06 02 01 05 06 02 07 0d 07 0d"
             + " 00 9a 786772c3bcc39f6520f09f9880 786772c3bcc39f6520f09f9880";
 
     static final String ARRANGED = "00 02 00 0000000000000b0b 02 01 00 04 01 00000000000a11ce 00 01 00 04"
-            + " 00 02 00 03 00 00 01 01 03 00 00 01 1a 0d 12 1a 0d 12 03 03"
+            + " 00 02 00 03 02 01 12 01 03 02 01 12 02 01 01 02 01 01 03 03"
             + " 00 06 8161 05 02 8162 8161 05 02 8162";
 
     private Samples() {}

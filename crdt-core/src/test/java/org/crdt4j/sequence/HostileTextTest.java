@@ -93,9 +93,9 @@ class HostileTextTest {
                 "faffffff1f 00 0000000000000bad 00 02 8178",
                 "fdffffffff7f 00 0000000000000bad 00 02 8178",
                 "01 00 0000000000000bad 00 02 00 02 ffffffffffffffff3f",
-                "00 01 00 0000000000000bad 00 01 00 feffffff07 00 01 00 01 00 f6ffffff5f 00 8178",
-                "00 01 00 0000000000000bad 00 01 00 00 00 01 00 80808040 00 0e 00 8178",
-                "00 01 00 0000000000000bad 00 01 00 ffffffffffffff7f 00 01 00 01 ffffffffffffff3f 0e 00 8178"
+                "00 01 00 0000000000000bad 00 01 00 feffffff07 00 01 00 01 02 ffffffff07 00 8178",
+                "00 01 00 0000000000000bad 00 01 00 00 00 01 00 80808040 02 01 00 8178",
+                "00 01 00 0000000000000bad 00 01 00 ffffffffffffff7f 00 01 00 01 faffffffffffff3f 01 00 8178"
             })
     void absurdLengths_areRefusedBeforeTheyTakeMemory(String content) {
         byte[] bytes = HexFormat.of().parseHex("01" + "8474657874" + content.replace(" ", ""));
