@@ -8,11 +8,11 @@ import org.crdt4j.sequence.Editable;
 import org.crdt4j.sequence.History;
 
 /**
- * What the handles of texts and lists can do: cursors and undo. Thread-safe.
+ * Base class of the handles of texts and lists, with cursors and undo. Thread-safe.
  *
  * @param <T> the live object
- * @param <V> the value, as a listener gets it first
- * @param <C> the reports of what changed
+ * @param <V> the initial value that a listener receives
+ * @param <C> the change reports
  */
 public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> extends Handle<V, C>
         permits ReplicatedText, ReplicatedRichText, ListHandle {
@@ -34,18 +34,18 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     }
 
     /**
-     * Makes several changes at once: others get all of them or none.
+     * Makes several changes as one event, which other replicas apply at once. If {@code changes} throws, the changes made until then are
+     * kept and sent; {@link Replica#update} rolls them back.
      *
-     * @param changes what to do with the object
+     * @param changes calls mutators of the object
      */
     public final void update(Consumer<? super T> changes) {
         change(changes);
     }
 
     /**
-     * Takes back the latest edit that was made with this handle and of which something is left. What others have done stays, and so do edits with other
-     * handles: for people who share a replica, get a handle each. What is typed on without a space is one edit, and so is an {@link #update}; the latest
-     * 100 are kept.
+     * Undoes the latest edit of this handle that still has an effect. Edits of other replicas and of other handles are kept, so give each
+     * user a separate handle. Typing a word is one edit, and so is an {@link #update}. The latest 100 edits are kept.
      *
      * @return whether there was something to undo
      */
@@ -54,7 +54,7 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     }
 
     /**
-     * Does again what was undone last, if this handle has changed nothing since.
+     * Redoes the edit that was undone last, unless this handle has made another one since.
      *
      * @return whether there was something to redo
      */
@@ -63,41 +63,44 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
     }
 
     /**
-     * A cursor that keeps its place while others edit. It stays after the element before it, so what is inserted there comes after it. It can be sent and
-     * stored as a string, see {@link Cursor}.
+     * Returns a cursor that keeps its position while others edit. It is attached to the element before it, so elements inserted at its
+     * position come after it. A {@link Cursor} can be sent and stored as a string.
      *
-     * @param index before which element, or the number of elements for the end
+     * @param index the position, from 0 to the number of elements
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair
      */
     public final Cursor cursor(int index) {
         return object.ask(live -> live.cursor(index));
     }
 
     /**
-     * A cursor that stays before the element after it. A selection begins with such a cursor, and ends with a {@link #cursor}.
+     * Returns a cursor that is attached to the element after it. Use it for the start of a selection, and {@link #cursor} for the end.
      *
-     * @param index before which element, or the number of elements for the end
+     * @param index the position, from 0 to the number of elements
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair
      */
     public final Cursor cursorBefore(int index) {
         return object.ask(live -> live.cursorBefore(index));
     }
 
     /**
-     * Where a cursor stands now.
+     * Returns the current index of a cursor.
      *
-     * @param cursor the cursor, made here or at another replica
-     * @return before which element, or the number of elements for the end
+     * @param cursor a cursor from this or another replica
+     * @return the position, from 0 to the number of elements
      */
     public final int indexOf(Cursor cursor) {
         return object.ask(live -> live.indexOf(cursor));
     }
 
-    /** Removes the object, with all that was seen in it here; what is added concurrently survives. */
+    /**
+     * Deletes the object with all content that this replica has seen, and clears the undo history of this handle. Concurrent inserts are
+     * kept.
+     */
     public final void delete() {
         deleteObject();
         history.clear();

@@ -11,7 +11,7 @@ import org.crdt4j.crdt.ListChange;
 import org.crdt4j.sequence.EditableList;
 
 /**
- * What the handles of all lists can do. Thread-safe.
+ * Base class of the handles of lists. Thread-safe.
  *
  * @param <T> the live list
  * @param <E> the elements; they must be immutable, and of a class that the codec knows
@@ -37,9 +37,9 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     /**
      * Inserts an element.
      *
-     * @param index before which one, or the size for the end
+     * @param index the position, from 0 to the size
      * @param element the element
-     * @throws IndexOutOfBoundsException if there is no such place
+     * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public final void add(int index, E element) {
@@ -47,7 +47,7 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     }
 
     /**
-     * Adds several elements at the end, which stay side by side.
+     * Adds several elements at the end, which stay adjacent.
      *
      * @param elements the elements
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is added
@@ -60,9 +60,9 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     /**
      * Removes an element.
      *
-     * @param index where it is
+     * @param index the index, from 0
      * @return the element
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public final E remove(int index) {
         AtomicReference<E> removed = new AtomicReference<>();
@@ -74,10 +74,10 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     }
 
     /**
-     * Does to the list what was changed in a copy of it, as a form gives it back. What others have changed since the copy was made stays.
+     * Applies the changes that were made in a copy of the list, for instance in a form. Changes that others have made since are kept.
      *
-     * @param before the copy as it was
-     * @param after the copy as it is now
+     * @param before the original copy
+     * @param after the changed copy
      * @throws IllegalArgumentException if the codec does not know the class of an element; then nothing is changed
      */
     public final void edit(List<? extends E> before, List<? extends E> after) {
@@ -85,54 +85,54 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     }
 
     /**
-     * An element.
+     * Returns the element at an index.
      *
-     * @param index where it is
-     * @return the element there now
-     * @throws IndexOutOfBoundsException if there is none
+     * @param index the index, from 0
+     * @return the element
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public final E get(int index) {
         return object().ask(list -> list.get(index));
     }
 
     /**
-     * The number of elements.
+     * Returns the number of elements.
      *
-     * @return how many there are now
+     * @return the current size
      */
     public final int size() {
         return object().ask(EditableList::size);
     }
 
     /**
-     * Whether there are no elements.
+     * Returns whether the list is empty.
      *
-     * @return whether that is so now
+     * @return whether it has no elements
      */
     public final boolean isEmpty() {
         return size() == 0;
     }
 
     /**
-     * The list as it changes, for code that takes a {@link List}.
+     * Returns a live view, for code that takes a {@link List}.
      *
-     * @return a read-only live view; an iteration, a part, or a stream sees the list as it was when it began
+     * @return a read-only view; iterators, sublists and streams work on a snapshot
      */
     public final List<E> view() {
         return elements();
     }
 
     /**
-     * The elements, as they change; the same as {@link #view}.
+     * Returns a live view; the same as {@link #view}.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the list as it was when it began
+     * @return a read-only view; iterators, sublists and streams work on a snapshot
      */
     public final List<E> elements() {
         return new ListView<>(this::get, this::size, this::snapshot);
     }
 
     /**
-     * The elements now.
+     * Returns the current elements.
      *
      * @return an immutable copy
      */
@@ -140,22 +140,22 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
         return current();
     }
 
-    /** Goes over the elements as they are now. */
+    /** Iterates over a snapshot of the elements. */
     @Override
     public final Iterator<E> iterator() {
         return snapshot().iterator();
     }
 
     /**
-     * The elements as they are now.
+     * Returns a stream over a snapshot of the elements.
      *
-     * @return a stream of them
+     * @return the stream
      */
     public final Stream<E> stream() {
         return snapshot().stream();
     }
 
-    /** Removes all elements that were seen here. */
+    /** Removes all elements that this replica has seen. */
     public final void clear() {
         change(EditableList::clear);
     }

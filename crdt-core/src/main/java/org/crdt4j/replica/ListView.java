@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** A list as it changes, to be read only; an iteration, a part, or a stream sees it as it was when it began. */
+/** A read-only live view of a list. Iterators, sublists and streams work on a snapshot. */
 final class ListView<E> extends AbstractList<E> {
 
     private final IntFunction<E> items;
@@ -33,7 +33,7 @@ final class ListView<E> extends AbstractList<E> {
         return size.getAsInt();
     }
 
-    /* those that are inherited go by index, and would meet what comes or goes meanwhile */
+    /* the inherited methods use indexes, which concurrent changes would shift */
 
     @Override
     public Iterator<E> iterator() {

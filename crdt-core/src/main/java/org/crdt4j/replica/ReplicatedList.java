@@ -6,8 +6,7 @@ import org.crdt4j.crdt.ListChange;
 import org.crdt4j.sequence.Sequence;
 
 /**
- * A handle of a list that several people edit at once. An element stays between the two beside which it was put. Thread-safe. See
- * {@link Sequence}.
+ * A handle of a list that several users can edit concurrently. An element stays between its neighbours. Thread-safe. See {@link Sequence}.
  *
  * @param <E> the elements; they must be immutable, and of a class that the codec knows
  */
@@ -18,12 +17,12 @@ public final class ReplicatedList<E> extends ListHandle<Sequence<E>, E> {
     }
 
     /**
-     * Removes an element, and inserts the same elsewhere. <b>If two replicas do so with one element at once, it is there twice.</b> Where elements are moved, take a
-     * {@link ReplicaObjects#movableList movable list}, which keeps them single.
+     * Removes an element and inserts it elsewhere. <b>If two replicas move the same element concurrently, it appears twice.</b> A {@link
+     * ReplicaObjects#movableList movable list} avoids this.
      *
-     * @param from where it is
-     * @param to where it will be: its index after the move
-     * @throws IndexOutOfBoundsException if there is no such element or place
+     * @param from the current index
+     * @param to the index after the move
+     * @throws IndexOutOfBoundsException if an index is out of range
      */
     public void move(int from, int to) {
         change(list -> {

@@ -5,8 +5,8 @@ import org.crdt4j.crdt.ListChange;
 import org.crdt4j.sequence.MovableList;
 
 /**
- * A handle of a list whose items can be moved and set while others do the same: an item is never doubled, and of a concurrent move and set both count.
- * A cursor goes with the item beside it. Thread-safe. See {@link MovableList}.
+ * A handle of a list whose items can be moved and set concurrently. An item is never duplicated, and a concurrent move and set both take
+ * effect. A cursor follows its item. Thread-safe. See {@link MovableList}.
  *
  * @param <E> the values; they must be immutable, and of a class that the codec knows
  */
@@ -17,11 +17,11 @@ public final class ReplicatedMovableList<E> extends ListHandle<MovableList<E>, E
     }
 
     /**
-     * Gives an item another value; it stays the same item, and where it is.
+     * Sets the value of an item, which keeps its identity and position.
      *
-     * @param index where it is
+     * @param index the index, from 0
      * @param value the value
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void set(int index, E value) {
@@ -31,9 +31,9 @@ public final class ReplicatedMovableList<E> extends ListHandle<MovableList<E>, E
     /**
      * Moves an item.
      *
-     * @param from where it is
-     * @param to where it will be: its index after the move
-     * @throws IndexOutOfBoundsException if there is no such item or place
+     * @param from the current index
+     * @param to the index after the move
+     * @throws IndexOutOfBoundsException if an index is out of range
      */
     public void move(int from, int to) {
         change(list -> list.move(from, to));

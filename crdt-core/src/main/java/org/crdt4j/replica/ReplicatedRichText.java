@@ -8,7 +8,7 @@ import org.crdt4j.crdt.RichTextChange;
 import org.crdt4j.sequence.RichText;
 
 /**
- * A handle of a text whose parts have marks, such as bold, links and comments, and that several people edit at once. Indexes count UTF-16 units.
+ * A handle of a text with marks, such as bold, links and comments, that several users can edit concurrently. Indexes count UTF-16 units.
  * Thread-safe. See {@link RichText}.
  */
 public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>, RichTextChange> {
@@ -20,10 +20,10 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Inserts text.
      *
-     * @param index before which unit, or the length for the end
-     * @param text what to insert
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
+     * @param index the position, from 0 to the length
+     * @param text the text to insert
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
     public void insert(int index, CharSequence text) {
         String inserted = text.toString();
@@ -33,8 +33,8 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Adds text at the end.
      *
-     * @param text what to add
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @param text the text to add
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public void append(CharSequence text) {
         String added = text.toString();
@@ -42,11 +42,11 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * Removes a part of the text.
+     * Removes a range of the text.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public void delete(int start, int end) {
@@ -79,13 +79,13 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * Marks a part of the text, and what is typed right after it, as is usual for bold.
+     * Marks a range, including text that is later typed at its end, as is usual for bold.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the mark is about
-     * @param value what it says
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the mark, such as "bold"
+     * @param value the value of the mark
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair, or if the codec does not know the class of the value
      */
     public void mark(int start, int end, String name, Object value) {
@@ -93,13 +93,13 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * Marks a part of the text, and not what is typed right after it, as is usual for links and comments.
+     * Marks a range, excluding text that is later typed at its end, as is usual for links and comments.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the mark is about; comments that may overlap need a name each
-     * @param value what it says
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the mark; comments that may overlap need a name each
+     * @param value the value of the mark
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair, or if the codec does not know the class of the value
      */
     public void markExactly(int start, int end, String name, Object value) {
@@ -107,12 +107,12 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * Takes the marks of a name away from a part of the text, and from what is typed right after it.
+     * Removes the marks with a name from a range, and from text that is later typed at its end.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the marks are about
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the marks
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public void unmark(int start, int end, String name) {
@@ -120,35 +120,35 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * The text in parts that have the same marks.
+     * Returns the text as passages with uniform marks.
      *
-     * @return the parts now
+     * @return the current passages
      */
     public List<Passage> passages() {
         return current();
     }
 
     /**
-     * The marks of a character.
+     * Returns the marks of a character.
      *
-     * @param index where, from 0
-     * @return the values by their names
-     * @throws IndexOutOfBoundsException if there is none
+     * @param index the index, from 0
+     * @return the values by name
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Map<String, Object> marksAt(int index) {
         return object().ask(live -> live.marksAt(index));
     }
 
     /**
-     * The length.
+     * Returns the length.
      *
-     * @return how many UTF-16 units there are now
+     * @return the number of UTF-16 units
      */
     public int length() {
         return object().ask(RichText::length);
     }
 
-    /** The text now, without its marks. */
+    /** Returns the current text, without its marks. */
     @Override
     public String toString() {
         return object().ask(RichText::text);

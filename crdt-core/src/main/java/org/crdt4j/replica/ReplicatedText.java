@@ -6,11 +6,11 @@ import org.crdt4j.sequence.Cursor;
 import org.crdt4j.sequence.Text;
 
 /**
- * A handle of a text that several people edit at once. Indexes count UTF-16 units, as those of {@link String} do; no surrogate pair is ever torn.
- * Thread-safe. See {@link Text}.
+ * A handle of a text that several users can edit concurrently. Indexes count UTF-16 units, as in {@link String}; a surrogate pair is never
+ * split. Thread-safe. See {@link Text}.
  *
- * <p>As a {@link CharSequence} it shows the text as it changes: for more than one question at once, take {@link #toString()}. To change a place that
- * was looked up, do both within one {@link #update}.
+ * <p>As a {@link CharSequence} it is a live view, which may change between two calls; {@link #toString()} returns a snapshot. To look up an
+ * index and edit there, do both in one {@link #update}.
  */
 public final class ReplicatedText extends EditHandle<Text, String, TextChange> implements CharSequence {
 
@@ -21,10 +21,10 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     /**
      * Inserts text.
      *
-     * @param index before which unit, or the length for the end
-     * @param text what to insert
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
+     * @param index the position, from 0 to the length
+     * @param text the text to insert
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
     public void insert(int index, CharSequence text) {
         String inserted = text.toString();
@@ -34,8 +34,8 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     /**
      * Adds text at the end.
      *
-     * @param text what to add
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @param text the text to add
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public void append(CharSequence text) {
         String added = text.toString();
@@ -43,11 +43,11 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     }
 
     /**
-     * Removes a part of the text.
+     * Removes a range of the text.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public void delete(int start, int end) {
@@ -55,13 +55,13 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     }
 
     /**
-     * Puts text in place of a part.
+     * Replaces a range of the text.
      *
-     * @param start where the part begins
-     * @param end where it ends
-     * @param text what comes in its place
-     * @throws IndexOutOfBoundsException if there is no such part
-     * @throws IllegalArgumentException if one end is within a surrogate pair, or the text has half of one
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param text the replacement
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
      */
     public void replace(int start, int end, CharSequence text) {
         String inserted = text.toString();
@@ -69,11 +69,12 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     }
 
     /**
-     * Does to the text what was changed in a copy of it, as a form gives it back. What others have changed since the copy was made stays.
+     * Applies the changes that were made in a copy of the text, for instance in a form. Changes that others have made since are kept.
+     * Applying the same pair twice inserts its new text twice.
      *
-     * @param before the copy as it was
-     * @param after the copy as it is now
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @param before the original copy
+     * @param after the changed copy
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public void edit(String before, String after) {
         change(live -> live.edit(before, after));
@@ -89,31 +90,31 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
         return object().ask(live -> live.charAt(index));
     }
 
-    /** A part of the text, as it is now. */
+    /** Returns a copy of a range of the current text. */
     @Override
     public CharSequence subSequence(int start, int end) {
         return object().ask(live -> live.substring(start, end));
     }
 
-    /** The text now, and nothing else. */
+    /** Returns the current text. */
     @Override
     public String toString() {
         return current();
     }
 
     /**
-     * A {@link #cursor(int) cursor} at a place in a copy of the text, as a form shows it. Others may have changed the text since the copy was made.
+     * Returns a {@link #cursor(int) cursor} for an index in a copy of the text, which others may have changed since.
      *
      * @param copy the copy
-     * @param index before which of its units, or its length for the end
+     * @param index the position in the copy, from 0 to its length
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place in the copy
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Cursor cursor(String copy, int index) {
         return object().ask(live -> live.cursor(copy, index));
     }
 
-    /** Removes all characters that were seen here. */
+    /** Removes all characters that this replica has seen. */
     public void clear() {
         change(Text::clear);
     }

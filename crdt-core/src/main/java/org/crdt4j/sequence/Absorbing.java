@@ -15,11 +15,11 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
-/** Joins deltas that only add and remove into an order in place, so that a small one takes little time. It does what {@link Elements#join} does. */
+/** Joins inserts and removals into an order in place, which is fast for small deltas. The result is that of {@link Elements#join}. */
 final class Absorbing {
 
-    /* What has no place yet is joined among the elements that wait, and gets a place as soon as its parent has one. `hanging` says who waits for
-     * whom, so that a million that wait are not gone through for each that comes. */
+    /* Elements whose parent is missing are kept in `waiting`, and are placed as soon as the parent is. `hanging` maps each missing
+     * parent to its waiting children, so that they need not be scanned for each arrival. */
 
     private final Content content;
     private final Order order;
@@ -40,7 +40,7 @@ final class Absorbing {
         }
     }
 
-    /** Joins a delta that leaves alone what it does not list, and says whether anything changed. */
+    /** Joins a partial delta, and returns whether anything changed. */
     boolean join(Elements delta, JoinScope scope) {
         placing.begin();
         boolean changed = false;
@@ -74,14 +74,14 @@ final class Absorbing {
         return changed || removing.changed;
     }
 
-    /** Whether it has taken so long to find places that the order should rather be made again. */
+    /** Returns whether placing has taken so many steps that rebuilding the order is faster. */
     boolean isSlow() {
         return placing.isSlow();
     }
 
-    /** Inserts new elements whose place is certain, or says that it is not. */
+    /** Inserts new elements if their parent is placed, and returns whether it did. */
     boolean insert(Span span, DotCover seen) {
-        /* if it is not known what was seen, they may be here */
+        /* without a record of what was seen, the elements may already be here */
         if (seen == DotCover.NONE || !waiting.isEmpty() || !isNew(span, seen)) {
             return false;
         }
@@ -96,13 +96,13 @@ final class Absorbing {
         return true;
     }
 
-    /** Removes elements that are all in one visible run, or says that they are not. */
+    /** Removes elements if they are all in one visible run, and returns whether it did. */
     boolean remove(Removal removal) {
         long end = endOfPlaced(removal.origin(), removal.first(), removal.last());
         return end == removal.last() && remove(removal.origin(), removal.first(), end);
     }
 
-    /** Removes what is here of some intervals, and keeps the rest. */
+    /** Removes the elements of intervals that are present, and collects the others. */
     private final class Removing implements CausalContext.IntervalConsumer {
 
         private boolean changed;
@@ -133,7 +133,7 @@ final class Absorbing {
                 && seen.alikeUntil(span.origin(), span.first(), span.last()) == span.last();
     }
 
-    /* the last of the elements from a number on that are in one run, below the number if the first is not here */
+    /* Returns the last number up to `high` in the run that contains `low`, or low - 1 if that element is absent. */
     private long endOfPlaced(ReplicaId origin, long low, long high) {
         long name = order.authors().find(origin, low);
         Place place = name == Authors.UNKNOWN ? null : order.locate(name);
@@ -185,7 +185,7 @@ final class Absorbing {
         placing.insert(name, count, order.authors().find(span.parent()), span.left(), span.units());
     }
 
-    /* those that wait for an element of a span; `hanging` does not know a part that was cut off from one that waited */
+    /* Queues the elements that wait for an element of a span. `hanging` lacks the parts that were split off a waiting span. */
     private void wake(Span span, Deque<Span> ready) {
         Span next = waiting.find(span.origin(), span.last() + 1);
         if (next != null && new Dot(span.origin(), span.last()).equals(next.parent())) {

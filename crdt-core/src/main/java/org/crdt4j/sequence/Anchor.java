@@ -2,7 +2,7 @@
 package org.crdt4j.sequence;
 
 /**
- * What an element hangs on.
+ * The position of an element in the tree.
  *
  * @param parent the name of another element, or {@link Authors#START}
  * @param isLeft whether it is a left child

@@ -7,12 +7,12 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
-/** Works out the order of many elements at once. */
+/** Builds the order of many elements at once. */
 final class Arranging {
 
-    /* A tree in which an element has left and right children. In order come what hangs left below it, with the nearest sibling last, the element,
-     * and what hangs right below it, with the nearest sibling first. The next element of a span is a right child of the one before it. The stack
-     * has what is still to come, so that no tree is too deep. */
+    /* An in-order traversal of the tree: the left subtrees of an element, with the nearest sibling last; the element; its right
+     * subtrees, with the nearest sibling first. Each further element of a span is a right child of the previous one. An explicit stack
+     * allows any depth. */
 
     private static final int TOP = -1;
     private static final int ABSENT = -2;
@@ -24,7 +24,7 @@ final class Arranging {
     private final Packing packing;
     private final Authors authors;
 
-    /* of each span: its first name, ascending; what its first element hangs on; the nearest element in whose right subtree that is, once it is known */
+    /* for each span: its first name, ascending; its parent; the nearest element whose right subtree contains it, once known */
     private final long[] names;
     private final long[] parents;
     private final long[] unders;
@@ -78,7 +78,7 @@ final class Arranging {
         }
     }
 
-    /** The order of all elements that hang on the start, however far. */
+    /** Returns the order of all descendants of the start. */
     Order order() {
         findParents();
         int top = childrenOf[0];
@@ -92,7 +92,7 @@ final class Arranging {
         return Order.of(packing, authors);
     }
 
-    /** The elements that wait for one that is not here, after {@link #order} was called. */
+    /** Returns the elements that have a missing ancestor. Call {@link #order} first. */
     Elements waiting(Elements empty) {
         for (int index = 0; index < size; index++) {
             if (unders[index] == UNSEEN) {
@@ -146,7 +146,7 @@ final class Arranging {
         }
     }
 
-    /* those that hang on one element */
+    /* sorts the children of one element */
     private void sortSiblings(int from, int to) {
         if (to - from == 2 && compare(children[from], children[from + 1]) > 0) {
             int first = children[from];
@@ -162,7 +162,7 @@ final class Arranging {
         }
     }
 
-    /* which span has an element; nearly always that before the one that hangs on it */
+    /* Returns the span that contains an element, which is usually the one before the child. */
     private int spanOf(long name, int child) {
         if (name == Authors.START) {
             return TOP;
@@ -180,7 +180,7 @@ final class Arranging {
         return name - names[span] < lengths[span];
     }
 
-    /* of two that hang on one element, left ones first, then from left to right */
+    /* orders siblings: left children first, then from left to right */
     private int compare(int one, int other) {
         boolean isLeft = isLeft(one);
         if (isLeft != isLeft(other)) {
@@ -218,7 +218,7 @@ final class Arranging {
         depth += FRAME;
     }
 
-    /* the elements of a span from an offset on, with all that hangs on them; of the first of them perhaps not what hangs left */
+    /* Visits the elements of a span from an offset on, with their descendants, except those left of the first if they are done. */
     private void visit(int span, int offset, int child, boolean isLeftDone) {
         int end = childrenOf[span + 2];
         int length = lengths[span];

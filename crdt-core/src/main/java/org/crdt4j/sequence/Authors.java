@@ -8,12 +8,12 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
-/** The replicas whose elements are in an order, by small numbers in the order in which they came: so each name is one {@code long}. */
+/** Numbers the replicas that have elements in an order, in the order of their arrival, so that a name fits into one {@code long}. */
 final class Authors {
 
     /* A name is the number of the author (20 bits), then that of the element (44 bits). It is never 0, so 0 stands for the start. */
 
-    /** The name of nothing: the start, on which the first elements hang. */
+    /** The root of the tree, which is no element. */
     static final long START = 0;
 
     /** A name that no element has. */
@@ -25,7 +25,7 @@ final class Authors {
     private static final int BITS = 44;
     private static final int MOST_AUTHORS = (1 << 20) - 1;
 
-    /** Who may add to this. */
+    /** The owner that may add authors. */
     final Owner key;
 
     private final Numbering<ReplicaId> origins;
@@ -65,18 +65,18 @@ final class Authors {
         return name == START ? null : dot(name);
     }
 
-    /** The name of an element, {@link #UNKNOWN} if there is none of its author. */
+    /** Returns the name of an element, or {@link #UNKNOWN} if its author has no number. */
     long find(ReplicaId origin, long number) {
         int author = origins.find(origin);
         return author < 0 || number > MOST ? UNKNOWN : (long) author << BITS | number;
     }
 
-    /** The same for what an element hangs on. */
+    /** Returns the name of a parent; null is the start. */
     long find(@Nullable Dot dot) {
         return dot == null ? START : find(dot.replica(), dot.counter());
     }
 
-    /** Gives a replica a number; it has none yet. */
+    /** Numbers a replica that has no number yet. */
     void add(ReplicaId origin) {
         if (size() == MOST_AUTHORS) {
             throw new LimitExceededException("a text or list by more than " + MOST_AUTHORS + " authors: compact it");

@@ -8,9 +8,9 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 
 /**
- * What the elements of a sequence are: characters or values. Either stand in arrays, {@code char[]} or {@code Object[]}.
+ * The kind of elements in a sequence: characters in a {@code char[]}, or values in an {@code Object[]}.
  *
- * <p>It also says how large a leaf may get, so that tests can make do with small ones.
+ * <p>It also sets the maximum size of a leaf, so that tests can use small ones.
  */
 abstract class Content {
 
@@ -39,7 +39,7 @@ abstract class Content {
 
     abstract Object make(int length);
 
-    /** An array of one character, which others may have too: what stands in an array of units is never changed, but for that of a leaf. */
+    /** Returns an array of one character, which may be shared: only the arrays of leaves are ever modified. */
     static char[] single(char character) {
         return character < SINGLE.length ? SINGLE[character] : new char[] {character};
     }
@@ -47,13 +47,13 @@ abstract class Content {
     /** Writes all units at once. */
     abstract void write(Object units, WireOutput out);
 
-    /** Reads units that were written at once, and refuses any other number of them before it allocates. */
+    /** Reads units that were written at once. Refuses any other length before allocating memory. */
     abstract Object read(long length, WireInput in);
 
-    /** The units of a string, or of a list. */
+    /** Converts a string or a list to an array of units. */
     abstract Object unitsOf(Object inserted);
 
-    /** The string, or the list, of some units. */
+    /** Converts an array of units to a string or a list. */
     abstract Object insertedOf(Object units);
 
     abstract boolean isSame(Object units, Object others);
@@ -68,10 +68,10 @@ abstract class Content {
         return units instanceof char[] characters ? characters.length : ((Object[]) units).length;
     }
 
-    /** Forgets units that stand in an array no more, so that none is kept alive. */
+    /** Clears unused slots of an array, so that their values can be garbage collected. */
     void clear(Object units, int from, int to) {}
 
-    /** Characters with leaves of a given size. */
+    /** Returns the content of texts with leaves of a given size. */
     static Content characters(int mostRuns, int mostUnits) {
         return new Characters(mostRuns, mostUnits);
     }
@@ -104,8 +104,8 @@ abstract class Content {
             return new String((char[]) units);
         }
 
-        /* Strings of at most LONGEST, since one value may not be as long as a message. They are written strictly, also half a surrogate pair, at
-         * which a delta may end. */
+        /* Writes strings of at most LONGEST units, since the limit for a value is lower than that for a message. Half a surrogate pair
+         * is preserved: a string or a delta may end within a pair. */
         @Override
         void write(Object units, WireOutput out) {
             char[] characters = (char[]) units;
@@ -134,7 +134,7 @@ abstract class Content {
             if (length == 1) {
                 return single(in);
             }
-            /* all parts, before memory is taken for the whole */
+            /* reads all parts before allocating the array */
             List<String> parts = new ArrayList<>(1);
             for (long left = length; left > 0; left -= LONGEST) {
                 if (!(in.readValue() instanceof String part) || part.length() != Math.min(LONGEST, left)) {

@@ -10,12 +10,12 @@ import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place between two elements of a {@link Text} or a {@link Sequence}, which stays there whatever is inserted and removed elsewhere. It is a value: all
- * replicas find the same place by it, and it can be sent and stored as a string.
+ * A position between two elements of a {@link Text} or a {@link Sequence} that is not affected by edits elsewhere. It is an immutable
+ * value: all replicas resolve it to the same position, and it can be sent and stored as a string.
  *
- * <p>A cursor stays beside one of its two neighbours: the one before it, or the one after it. When that one is removed, the cursor stands where it
- * was. Once {@linkplain Text#compact compaction} has dropped it, the other neighbour counts; once that has gone as well, the index at which the
- * cursor was made. So take a new cursor at its index where one is kept for long.
+ * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. Once {@linkplain
+ * Text#compact compaction} has dropped the element, the other neighbour is used, and after that the original index. Renew a cursor that is
+ * stored for long.
  */
 public final class Cursor {
 
@@ -29,10 +29,10 @@ public final class Cursor {
     private final @Nullable Dot next;
 
     /**
-     * A cursor between two elements.
+     * Creates a cursor between two elements.
      *
-     * @param index how many elements were before it
-     * @param staysBefore whether it stays before the next element, or else after the previous one
+     * @param index the number of elements before it
+     * @param staysBefore whether it is attached to the next element instead of the previous one
      * @param previous the element before it, null for the start
      * @param next the element after it, null for the end
      */
@@ -62,11 +62,11 @@ public final class Cursor {
     }
 
     /**
-     * Reads what {@link #toString} has written.
+     * Parses the result of {@link #toString}.
      *
      * @param text the text
      * @return the cursor
-     * @throws CorruptDataException if it is something else
+     * @throws CorruptDataException if the string is not a cursor
      */
     public static Cursor parse(String text) {
         Matcher parts = FORM.matcher(text);
@@ -81,7 +81,7 @@ public final class Cursor {
         }
     }
 
-    /** The name that {@link Dot#toString} has written, null if it is something else. */
+    /** Parses the result of {@link Dot#toString}; returns null for any other string. */
     static @Nullable Dot nameOf(String text) {
         Matcher parts = SINGLE.matcher(text);
         try {
@@ -104,7 +104,7 @@ public final class Cursor {
 
     private static CorruptDataException noCursor(String text) {
         String begin = text.substring(0, Math.min(text.length(), 100));
-        return new CorruptDataException("'" + begin + "' is no cursor: give it as toString() wrote it, not cut off");
+        return new CorruptDataException("'" + begin + "' is no cursor: pass the complete result of Cursor.toString()");
     }
 
     @Override
@@ -121,7 +121,7 @@ public final class Cursor {
         return Objects.hash(index, staysBefore, previous, next);
     }
 
-    /** The cursor as a string, for {@link #parse}; some 40 characters. */
+    /** Returns a string of about 40 characters that {@link #parse} accepts. */
     @Override
     public String toString() {
         return index

@@ -3,7 +3,7 @@ package org.crdt4j.sequence;
 
 import org.crdt4j.causality.Dot;
 
-/** Makes cursors, and finds their places again. */
+/** Creates cursors and resolves them to indexes. */
 final class Cursors {
 
     static final int GONE = -1;
@@ -17,7 +17,7 @@ final class Cursors {
         }
     }
 
-    /** A cursor around a part, which may be empty: between the elements before and after it. */
+    /** Returns a cursor whose neighbours are the elements before and after a range, which may be empty. */
     static Cursor around(Order order, int from, int to, boolean staysBefore) {
         return new Cursor(
                 from,
@@ -31,7 +31,7 @@ final class Cursors {
         return order.run(place).dot(place.offset());
     }
 
-    /** Finds the places beside elements by their names, {@link #GONE} if one is not here. */
+    /** Finds the index before or after an element, or {@link #GONE} if it is absent. */
     interface Neighbours {
 
         int after(Dot name);
@@ -39,7 +39,7 @@ final class Cursors {
         int before(Dot name);
     }
 
-    /** Where a cursor stands now. */
+    /** Returns the current index of a cursor. */
     static int indexOf(Order order, Cursor cursor) {
         return indexOf(order.length(), cursor, new Neighbours() {
             @Override
@@ -68,7 +68,7 @@ final class Cursors {
             return first;
         }
         int second = cursor.staysBefore() ? after : before;
-        /* the start and the end are always there, but say little of a place that was next to them and is gone */
+        /* the start and the end always exist, so the original index is a better guess than they are */
         Dot other = cursor.staysBefore() ? previous : next;
         return second >= 0 && other != null ? second : Math.min(cursor.index(), length);
     }

@@ -10,10 +10,11 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
-/** How deltas and states of texts and lists are written: a single insert or removal in a short form, everything else as a context and a store. */
+/** The format of deltas and states of texts and lists: a short form for a single insert or removal, otherwise a context and a store. */
 final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
 
-    /* The first number: 0 for a context and a store, 1 for a removal, else an insert: 2 + how it hangs on its parent + KINDS * (length - 1). */
+    /* The first number: 0 for a context and a store, 1 for a removal, otherwise an insert: 2 + the kind of parent + KINDS * (length -
+     * 1). */
 
     private static final int WHOLE = 0;
     private static final int REMOVAL = 1;
@@ -140,7 +141,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
             throw SequenceFormat.beyondBounds();
         }
         if (kind == PREVIOUS && first.counter() == 1) {
-            throw WireInput.corrupt("an element that hangs on one before the first");
+            throw WireInput.corrupt("a parent with a number below 1");
         }
         Dot parent = kind >= RIGHT ? in.readDot(Dot::new) : null;
         Object units = content.read(length, in);
@@ -149,7 +150,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
         }
         Span span = new Span(first.replica(), first.counter(), (int) length, parent, kind == LEFT, units);
         if (kind == RIGHT && kindOf(span) == PREVIOUS) {
-            throw WireInput.corrupt("a parent that need not have been said");
+            throw WireInput.corrupt("an explicit parent that has a shorter form");
         }
         return new Causal<>(SequenceStore.of(content, span));
     }

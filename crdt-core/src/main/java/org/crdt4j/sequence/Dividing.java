@@ -3,18 +3,18 @@ package org.crdt4j.sequence;
 
 import java.util.List;
 
-/** Puts several leaves in place of one that is full. */
+/** Splits a full leaf. */
 final class Dividing {
 
     private Dividing() {}
 
     /**
-     * The leaves that take its place. One of them keeps its id.
+     * Returns the leaves that replace a full one. One of them keeps its id.
      *
-     * @param full the full one, which may be edited
-     * @param edited which of its runs was edited last: there is to be room beside it
-     * @param isLast whether no leaf stands after it
-     * @param nextId the number of the second leaf; others count on from it
+     * @param full the full leaf, which must be editable
+     * @param edited the run that was edited last, which gets free capacity beside it
+     * @param isLast whether it is the last leaf
+     * @param nextId the first unused id
      */
     static List<Leaf> of(Leaf full, int edited, boolean isLast, int nextId) {
         boolean isAtEnd = edited >= full.size() - 2;

@@ -4,15 +4,15 @@ package org.crdt4j.sequence;
 import java.util.Arrays;
 import java.util.List;
 
-/** What was changed in a copy of a sequence, to be done to the sequence as it is meanwhile. */
+/** Applies the changes that were made in a copy of a sequence to the current sequence. */
 final class Edit {
 
-    /** Takes the single changes, which are to be made one after the other. */
+    /** Receives the individual changes, which must be applied in sequence. */
     interface Changes {
 
         void remove(int from, int to);
 
-        /** Inserts what stands in the changed copy from one index up to another. */
+        /** Inserts a range of the changed copy. */
         void insert(int index, int from, int to);
     }
 
@@ -20,7 +20,7 @@ final class Edit {
 
     private final List<Differences.Hunk> hunks;
 
-    /* where each unit of the copy stands now, if it does, and where something in its place would stand */
+    /* for each unit of the copy: its current index, or GONE; the current index of its position */
     private final int[] present;
     private final int[] places;
 
@@ -63,7 +63,7 @@ final class Edit {
         }
     }
 
-    /** Where a place of the copy is now: after the unit before it, or where that was. */
+    /** Maps an index of the copy to the current sequence: after the preceding unit, or where that was. */
     int placeOf(int index) {
         if (index == 0) {
             return 0;
@@ -72,7 +72,7 @@ final class Edit {
         return present[unit] == GONE ? places[unit] : present[unit] + 1;
     }
 
-    /** Makes the changes from the end to the beginning, so that none moves the place of the next. */
+    /** Applies the changes from right to left, so that none shifts the index of the next. */
     void make(Changes changes) {
         for (int index = hunks.size() - 1; index >= 0; index--) {
             Differences.Hunk hunk = hunks.get(index);

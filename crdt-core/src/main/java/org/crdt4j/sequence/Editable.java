@@ -3,59 +3,59 @@ package org.crdt4j.sequence;
 
 import org.crdt4j.crdt.Delta;
 
-/** What texts and lists of all kinds have in common: places that can be found again, and edits that can be undone. */
+/** The operations that all texts and lists have: cursors, undo and redo. */
 public interface Editable {
 
     /**
-     * A cursor that stays after the element before it: what is inserted at its place comes after it.
+     * Returns a cursor that is attached to the element before it. Elements inserted at its position come after it.
      *
-     * @param index before which element, or the number of elements for the end
+     * @param index the position, from 0 to the number of elements
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair
      */
     Cursor cursor(int index);
 
     /**
-     * A cursor that stays before the element after it: what is inserted at its place comes before it. A selection begins with such a cursor, and ends
-     * with a {@link #cursor}.
+     * Returns a cursor that is attached to the element after it. Elements inserted at its position come before it. Use it for the start of
+     * a selection, and {@link #cursor} for the end.
      *
-     * @param index before which element, or the number of elements for the end, where it remains
+     * @param index the position, from 0 to the number of elements; a cursor at the end stays at the end
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair
      */
     Cursor cursorBefore(int index);
 
     /**
-     * Where a cursor stands now.
+     * Returns the current index of a cursor.
      *
-     * @param cursor the cursor, made here or at another replica
-     * @return before which element, or the number of elements for the end
+     * @param cursor a cursor from this or another replica
+     * @return the position, from 0 to the number of elements
      */
     int indexOf(Cursor cursor);
 
     /**
-     * Makes edits that can be undone.
+     * Makes edits and records them for undo.
      *
-     * @param history takes note of them, as one step
+     * @param history records the edits as one step
      * @param edits calls mutators of this object
      */
     void recordIn(History history, Runnable edits);
 
     /**
-     * Undoes the latest step of a history of which something is left. What others have done stays.
+     * Undoes the latest step of a history that still has an effect. Edits of other users are kept.
      *
      * @param history the history
-     * @return the delta; it says nothing if there is no such step
+     * @return the delta, which is empty if there is no such step
      */
     Delta<?> undo(History history);
 
     /**
-     * Does again what was undone last, if nothing was recorded since.
+     * Redoes the step that was undone last, unless another one was recorded since.
      *
      * @param history the history
-     * @return the delta; it says nothing if there is no such step
+     * @return the delta, which is empty if there is no such step
      */
     Delta<?> redo(History history);
 }

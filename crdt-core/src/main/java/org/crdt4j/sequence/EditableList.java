@@ -6,70 +6,70 @@ import java.util.List;
 import org.crdt4j.crdt.Delta;
 
 /**
- * What all lists have in common.
+ * The operations that all lists have.
  *
  * @param <E> the elements
  */
 public interface EditableList<E> extends Editable {
 
     /**
-     * The number of elements.
+     * Returns the number of elements.
      *
-     * @return how many there are
+     * @return the size
      */
     int size();
 
     /**
-     * An element.
+     * Returns the element at an index.
      *
-     * @param index where, from 0
-     * @return the element there
-     * @throws IndexOutOfBoundsException if there is none
+     * @param index the index, from 0
+     * @return the element
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     E get(int index);
 
     /**
      * Inserts an element.
      *
-     * @param index before which one, or the size for the end
+     * @param index the position, from 0 to the size
      * @param element the element
      * @return the delta
-     * @throws IndexOutOfBoundsException if there is no such place
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     Delta<?> add(int index, E element);
 
     /**
-     * Inserts several elements, which stay side by side.
+     * Inserts several elements, which stay adjacent.
      *
-     * @param index before which one, or the size for the end
+     * @param index the position, from 0 to the size
      * @param elements the elements
-     * @return the delta; it says nothing if there are none
-     * @throws IndexOutOfBoundsException if there is no such place
+     * @return the delta, which is empty if there are no elements
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     Delta<?> addAll(int index, Collection<? extends E> elements);
 
     /**
      * Removes an element.
      *
-     * @param index where it is
+     * @param index the index, from 0
      * @return the delta
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     Delta<?> remove(int index);
 
     /**
-     * Does to this list what was changed in a copy of it, as a form gives it back. What others have changed since the copy was made stays.
+     * Applies the changes that were made in a copy of this list, for instance in a form. Changes that others have made since are kept.
      *
-     * @param before the copy as it was
-     * @param after the copy as it is now
-     * @return the delta of all changes; it says nothing if there is none
+     * @param before the original copy
+     * @param after the changed copy
+     * @return the delta, which is empty if nothing differs
      */
     Delta<?> edit(List<? extends E> before, List<? extends E> after);
 
     /**
-     * Removes all elements that are here.
+     * Removes all elements that this replica has seen.
      *
-     * @return the delta; it says nothing if there is none
+     * @return the delta, which is empty if there is nothing to remove
      */
     Delta<?> clear();
 }

@@ -15,26 +15,25 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elements by their names, without an order: what deltas say, and what a state says of elements that wait for their parent. It defines the
- * join; an {@link Order} only makes it quick.
+ * A set of elements by name, without an order: the content of a delta, or the elements of a state that wait for their parent. This class
+ * defines the join; {@link Order} is an optimisation of it.
  */
 final class Elements {
 
-    /* Of each element: its parent, its side, and what it is or that it was removed. Spans do not overlap; they may be shorter than they could be.
-     *
-     * An element whose parent was forgotten hangs right below the start. Whether it was follows from the context and from what is there, so
-     * that is part of the join: see raiseOrphans. */
+    /* Each element has a parent, a side, and either a value or the flag "removed". Spans do not overlap, but need not be maximal. An
+     * element whose parent was forgotten becomes a right child of the start. That depends on the context, so it is part of the join: see
+     * raiseOrphans. */
 
     private final Content content;
 
-    /* ascending by their names: a list as long as nothing changes, which is all that a delta needs, then a map */
+    /* ascending by name: a list until the first change, which is enough for a delta, and then a map */
     private List<Span> listed;
     private @Nullable NavigableMap<Dot, Span> changed;
 
-    /* the same in as few spans as possible, once that was asked for; threads that ask at once make equal lists */
+    /* the maximal spans, computed on demand; concurrent threads compute equal lists */
     private @Nullable List<Span> longest;
 
-    /* the names of removed elements that are not here */
+    /* the names of removed elements that have not arrived */
     private CausalContext removedElsewhere;
 
     Elements(Content content) {
@@ -42,10 +41,10 @@ final class Elements {
     }
 
     /**
-     * Some elements.
+     * Creates a set of elements.
      *
-     * @param content what they are
-     * @param spans the elements, ascending by their names
+     * @param content the kind of elements
+     * @param spans the elements, ascending by name
      * @param removedElsewhere the names of removed elements that are not among them
      */
     Elements(Content content, List<Span> spans, CausalContext removedElsewhere) {
@@ -72,12 +71,12 @@ final class Elements {
         return changed == null ? listed.size() : changed.size();
     }
 
-    /** The elements, ascending by their names; not to be used any more once something changes. */
+    /** Returns the spans, ascending by name. The list is invalid after the next change. */
     List<Span> spans() {
         return changed == null ? listed : List.copyOf(changed.values());
     }
 
-    /** The elements in as few spans as possible, ascending by their names. */
+    /** Returns the maximal spans, ascending by name. */
     List<Span> longestSpans() {
         List<Span> known = longest;
         if (known == null) {
@@ -101,13 +100,13 @@ final class Elements {
         return true;
     }
 
-    /** The span of an insert, null if there is something else as well. */
+    /** Returns the span of a single insert, or null if there is anything else. */
     @Nullable
     Span only() {
         return changed == null && listed.size() == 1 && removedElsewhere.isEmpty() ? listed.get(0) : null;
     }
 
-    /* for changing it */
+    /* returns the spans in a form that can be modified */
     private NavigableMap<Dot, Span> map() {
         longest = null;
         NavigableMap<Dot, Span> map = changed;
@@ -126,7 +125,7 @@ final class Elements {
         return removedElsewhere;
     }
 
-    /** Adds elements that are not here. */
+    /** Adds elements that are not present yet. */
     void put(Span span) {
         map().put(span.name(), span);
     }
@@ -135,12 +134,12 @@ final class Elements {
         removedElsewhere = removedElsewhere.join(names);
     }
 
-    /** Takes a span out, and says whether it was here. */
+    /** Takes a span out, and returns whether it was present. */
     boolean take(Span span) {
         return map().remove(span.name()) != null;
     }
 
-    /** The spans within another, by a copy. */
+    /** Returns a copy of the spans that begin within a given one. */
     List<Span> partsOf(Span span) {
         return List.copyOf(map().subMap(span.name(), true, new Dot(span.origin(), span.last()), true)
                 .values());
@@ -161,7 +160,7 @@ final class Elements {
         return at == 0 ? null : listed.get(at - 1);
     }
 
-    /* how many of those in the list begin up to a name */
+    /* returns how many spans of the list begin at or before a name */
     private int positionAfter(ReplicaId origin, long number) {
         int low = 0;
         int high = listed.size();
@@ -178,7 +177,7 @@ final class Elements {
         return low;
     }
 
-    /** The last number before the next element that is here, if there is one up to a number. */
+    /** Returns the last number before the next present element, at most {@code high}. */
     private long gapUntil(ReplicaId origin, long low, long high) {
         Span next;
         if (changed != null) {
@@ -194,9 +193,9 @@ final class Elements {
     /**
      * Joins other elements into these.
      *
-     * @param others the others
-     * @param saysAll whether the others are all that their side has; else elements that they leave out stay
-     * @param isWhole whether these, or the others, are all that a side has
+     * @param others the other elements
+     * @param saysAll whether the other side is complete; otherwise elements that it omits are kept
+     * @param isWhole whether at least one side is complete
      * @param scope what both sides have seen
      * @return whether anything changed
      */
@@ -259,7 +258,7 @@ final class Elements {
         return new CausalContext.Builder().add(origin, low, high).build();
     }
 
-    /* removes elements by their names, also those that are still to come, but not those that were forgotten; says whether any was visible */
+    /* Marks elements as removed, including those that have not arrived, but not forgotten ones. Returns whether any was visible. */
     private boolean remove(ReplicaId origin, long first, long last, DotCover seen) {
         boolean removed = false;
         for (long low = first; low <= last; ) {
@@ -285,7 +284,7 @@ final class Elements {
         return removed;
     }
 
-    /* takes some elements out of their span, and puts them back as removed or not at all */
+    /* cuts a range out of a span, and either keeps it as removed or drops it */
     private void cut(Span span, long low, long high, boolean staysAsRemoved) {
         map().remove(span.name());
         if (low > span.first()) {
@@ -343,7 +342,7 @@ final class Elements {
         return names.minus(covered.snapshot());
     }
 
-    /* hangs those right below the start whose parent was seen and is gone */
+    /* moves elements whose parent was seen and is gone below the start */
     private boolean raiseOrphans(DotCover seen) {
         List<Span> orphans = new ArrayList<>();
         for (Span span : spans()) {
@@ -356,7 +355,7 @@ final class Elements {
         return !orphans.isEmpty();
     }
 
-    /** Whether a replica that has seen so much has seen none of these, nor what they hang on. */
+    /** Returns whether a replica has seen neither any of these elements nor any of their parents. */
     boolean isUnknownTo(DotCover seen) {
         boolean[] isUnknown = {true};
         removedElsewhere.forEachInterval((origin, low, high) -> isUnknown[0] &= isUnknown(origin, low, high, seen));
@@ -374,7 +373,7 @@ final class Elements {
         return !seen.covers(origin, low) && seen.alikeUntil(origin, low, high) == high;
     }
 
-    /** The names of the removed elements that are here. */
+    /** Returns the names of the present elements that are removed. */
     CausalContext removed() {
         MutableCausalContext removed = new MutableCausalContext();
         for (Span span : spans()) {
@@ -385,7 +384,7 @@ final class Elements {
         return removed.snapshot();
     }
 
-    /** What a peer lacks that has seen so much. */
+    /** Returns the elements that a peer has not seen, and all removals. */
     Elements since(DotCover seen) {
         List<Span> unseen = new ArrayList<>();
         MutableCausalContext removed = new MutableCausalContext(removedElsewhere);
@@ -403,7 +402,7 @@ final class Elements {
         return new Elements(content, unseen, removed.snapshot());
     }
 
-    /** The elements in a window, and all removals of what is not here. */
+    /** Returns the elements in a window, and all removals of absent elements. */
     Elements within(DotCover window) {
         List<Span> part = new ArrayList<>();
         for (Span span : spans()) {
@@ -418,7 +417,7 @@ final class Elements {
         return new Elements(content, part, removedElsewhere);
     }
 
-    /** The spans, each as long as it can be: the same for equal elements. */
+    /** Returns the spans grouped into maximal stretches, which are the same for equal sets. */
     List<Stretch> stretches() {
         List<Stretch> stretches = new ArrayList<>();
         Span last = null;

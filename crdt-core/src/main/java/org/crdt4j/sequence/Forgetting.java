@@ -7,10 +7,10 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
 import org.jspecify.annotations.Nullable;
 
-/** Drops removed elements on which nothing hangs that stays. */
+/** Drops removed elements that have no remaining descendants. */
 final class Forgetting {
 
-    /* Elements of a span hang on each other, so only the end of one can go. */
+    /* Each element of a span is the parent of the next, so only the end of a span can be dropped. */
 
     private final Span[] spans;
     private final int[] needed;
@@ -21,12 +21,12 @@ final class Forgetting {
     }
 
     /**
-     * What stays of some elements.
+     * Drops the elements that are no longer needed.
      *
      * @param elements the elements
-     * @param content what they are
-     * @param settled the removed elements that may go, if nothing hangs on them
-     * @return the elements without those; the same object if all stay
+     * @param content the kind of elements
+     * @param settled the removed elements that may be dropped
+     * @return the remaining elements; the same object if none was dropped
      */
     static Elements in(Elements elements, Content content, DotCover settled) {
         Forgetting forgetting = new Forgetting(elements);
@@ -36,7 +36,7 @@ final class Forgetting {
         return forgetting.rest(elements, content);
     }
 
-    /* how many of its elements stay in any case */
+    /* returns how many elements of a span are kept regardless of their descendants */
     private static int kept(Span span, DotCover settled) {
         if (!span.isRemoved()) {
             return span.length();
@@ -66,7 +66,7 @@ final class Forgetting {
         }
     }
 
-    /* which span has an element, below 0 if it is the start or not here */
+    /* returns the span that contains an element, or -1 for the start or an absent element */
     private int indexOf(@Nullable Dot parent) {
         int low = 0;
         int high = parent == null ? -1 : spans.length - 1;

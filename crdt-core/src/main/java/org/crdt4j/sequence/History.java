@@ -9,12 +9,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest edits of one person, to be undone and redone. What others do meanwhile stays: to undo an insert removes what is left of it, to undo a
- * removal inserts the same again where it was.
+ * The latest edits of one user, for undo and redo. Edits of other users are kept: undoing an insert removes what remains of it, and undoing
+ * a removal inserts the same content again.
  *
- * <p>{@link Text#recordIn} fills it, {@link Text#undo} and {@link Text#redo} use it, and so do the methods of these names of lists and of {@link RichText}.
- * What is typed on without a space is one step, and so are deletions side by side. It belongs to one text or list, is not sent to others, and ends with the
- * process. Thread-safe.
+ * <p>{@link Editable#recordIn} records steps; {@link Editable#undo} and {@link Editable#redo} use them. Typing a word is one step, and so
+ * are adjacent deletions. A history belongs to one text or list, and is neither replicated nor stored. Thread-safe.
  */
 public final class History {
 
@@ -24,15 +23,15 @@ public final class History {
     private final Deque<Step> done = new ArrayDeque<>();
     private final Deque<Step> undone = new ArrayDeque<>();
 
-    /** A history of the latest 100 steps. */
+    /** Creates a history of the latest 100 steps. */
     public History() {
         this(STEPS);
     }
 
     /**
-     * A history.
+     * Creates a history with a given capacity.
      *
-     * @param most how many steps are kept; each also keeps the text that it has removed
+     * @param most the number of steps to keep; each holds the text that it removed
      * @throws IllegalArgumentException if that is less than 1
      */
     public History(int most) {
@@ -43,7 +42,7 @@ public final class History {
     }
 
     /**
-     * Whether there is a step to be undone.
+     * Returns whether there is a step to undo.
      *
      * @return whether there is
      */
@@ -52,7 +51,7 @@ public final class History {
     }
 
     /**
-     * Whether there is a step to be redone: one that was undone after the last edit.
+     * Returns whether a step was undone after the last edit, and can be redone.
      *
      * @return whether there is
      */
@@ -66,7 +65,7 @@ public final class History {
         undone.clear();
     }
 
-    /** Takes note of an edit. */
+    /** Records an edit. */
     synchronized void add(Step step) {
         if (step.isEmpty()) {
             return;
@@ -85,7 +84,7 @@ public final class History {
         }
     }
 
-    /** Undoes the latest step of which something is left, and says whether there was one. */
+    /** Undoes the latest step that still has an effect, and returns whether there was one. */
     synchronized boolean undo(Step.Reverter live) {
         Step reverse = revertLast(done, live);
         if (reverse != null) {
@@ -94,7 +93,7 @@ public final class History {
         return reverse != null;
     }
 
-    /** Redoes what was undone last, and says whether there was something. */
+    /** Redoes the step that was undone last, and returns whether there was one. */
     synchronized boolean redo(Step.Reverter live) {
         Step reverse = revertLast(undone, live);
         if (reverse != null) {

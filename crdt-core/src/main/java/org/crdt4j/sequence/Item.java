@@ -11,16 +11,16 @@ import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write says of an item of a {@link MovableList}: all of it, so that it survives a concurrent removal whole. Value and place have a time each, and
- * what was not written again keeps its own; so of a concurrent set and move both count.
+ * One write of an item of a {@link MovableList}. It contains the whole item, which therefore survives a concurrent removal. Value and
+ * position have separate timestamps, so a concurrent set and move both take effect.
  *
  * @param <E> the value
- * @param value the value, and when it was set
- * @param place the place, and when it was moved there
+ * @param value the value, with the time when it was set
+ * @param place the position, with the time of the last move
  */
 public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Timed {
 
-    /** What concurrent writes lead to together. */
+    /** Merges concurrent writes. */
     static <E> Item<E> of(DotFun<Item<E>> writes) {
         Item<E> latest = writes.value(0);
         for (int index = 1; index < writes.size(); index++) {
@@ -30,12 +30,12 @@ public record Item<E>(Stamped<E> value, Stamped<Position> place) implements Time
         return latest;
     }
 
-    /** The same, null if there are no writes. */
+    /** Merges concurrent writes; returns null if there are none. */
     static <E> @Nullable Item<E> ofAny(@Nullable DotFun<Item<E>> writes) {
         return writes == null || writes.isEmpty() ? null : of(writes);
     }
 
-    /* of equal times the later position of a DotFun counts, which is the greater dot */
+    /* on equal times the later entry of the DotFun wins, which has the greater dot */
     private static <V> Stamped<V> later(Stamped<V> one, Stamped<V> next) {
         return next.time().compareTo(one.time()) >= 0 ? next : one;
     }

@@ -7,21 +7,21 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write or a removal of an item of a {@link MovableList}, so that it can be taken back.
+ * A recorded write or removal of an item of a {@link MovableList}.
  *
  * @param <E> the values
- * @param key the name of the item
- * @param before what it was, null if it was not there
- * @param after what it became, null if it was removed
+ * @param key the key of the item
+ * @param before the item before, null if it was absent
+ * @param after the item afterwards, null if it was removed
  */
 record ItemChange<E>(
         String key, @Nullable Item<E> before, @Nullable Item<E> after) implements Step.Change {
 
     /**
-     * What the item has to become, null if nothing of the change is left.
+     * Returns the item with this change reverted, or null if there is nothing to write.
      *
-     * @param now what it is, null if it is not there
-     * @param surroundings give the time
+     * @param now the current item, null if it is absent
+     * @param surroundings provides timestamps
      */
     @Nullable
     Item<E> reverted(@Nullable Item<E> now, ReplicaContext surroundings) {

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Items<E> {
 
-    /** An item, by which it is found again when it has changed: a key, the place, and the value. */
+    /** An item with its key, position and value, ordered by position. */
     record Entry<E>(String key, Position place, E value) implements Comparable<Entry<E>> {
 
-        /* two items have the same place only if a replica sends what none of ours does */
+        /* two items have the same position only if a faulty replica has sent them */
         @Override
         public int compareTo(Entry<E> other) {
             int byPlace = place.compareTo(other.place);
@@ -69,7 +69,7 @@ final class Items<E> {
         return entries.get(index);
     }
 
-    /** Where an item is, by its key; below 0 if it is not here. */
+    /** Returns the index of an item, or a negative number if it is absent. */
     int indexOf(String key, DotMap<String, DotFun<Item<E>>> store) {
         Entry<E> entry = entry(key, store.get(key));
         return entry == null ? -1 : Collections.binarySearch(entries, entry);
@@ -79,7 +79,7 @@ final class Items<E> {
         return entries.stream().map(Entry::value).toList();
     }
 
-    /** Takes note of what became of an item, and says what that changes in the list; null if nothing. */
+    /** Updates an item, and returns the resulting change of the list, or null if there is none. */
     @Nullable
     ListChange<E> put(String key, @Nullable DotFun<Item<E>> before, @Nullable DotFun<Item<E>> after) {
         Entry<E> old = entry(key, before);
@@ -98,7 +98,7 @@ final class Items<E> {
         return new ListChange<>(splices(from, to, now == null ? List.of() : List.of(now.value)));
     }
 
-    /* from left to right, of an item that goes, one that comes, or one that does both */
+    /* returns the splices, from left to right, for an item that is removed, inserted or both */
     private static <E> List<ListChange.Splice<E>> splices(int from, int to, List<E> value) {
         if (from < 0 || to < 0 || from == to) {
             return List.of(new ListChange.Splice<>(Math.max(from, to), from < 0 ? 0 : 1, value));
@@ -109,7 +109,10 @@ final class Items<E> {
                 : List.of(insert, new ListChange.Splice<>(from + 1, 1, List.of()));
     }
 
-    /** What changed from here to later items, null if nothing did. One pass, since each place is before or after each other one for good. */
+    /**
+     * Returns the change from these items to later ones, or null if there is none. One pass is enough, since positions never change their
+     * order.
+     */
     @Nullable
     ListChange<E> changeTo(Items<E> later) {
         List<ListChange.Splice<E>> splices = new ArrayList<>();
@@ -137,7 +140,7 @@ final class Items<E> {
         return splices.isEmpty() ? null : new ListChange<>(splices);
     }
 
-    /* 0 if both are the same, or both at the end; an item with another value is one that goes, and then one that comes */
+    /* 0 if both entries are equal or both lists are exhausted; an item with a new value counts as removed and inserted */
     private int compare(int mine, Items<E> later, int index) {
         if (mine >= entries.size() || index >= later.entries.size()) {
             return mine < entries.size() ? -1 : index < later.entries.size() ? 1 : 0;

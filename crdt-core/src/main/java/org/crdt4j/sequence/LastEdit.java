@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-/** Where the last edit of an {@link Order} ended. Most edits go on from there, so nothing has to be looked up for them. */
+/** Caches where the last edit of an {@link Order} ended. Most edits continue there, and need no search. */
 final class LastEdit {
 
-    /** What a place has that is not known. */
+    /** The value of a leaf or an index that is not known. */
     static final int UNKNOWN = -1;
 
-    /* The visible run before that place, by its leaf; how many visible elements of the leaf end with it; the index after them. `next` is the name that
-     * goes on from the run: only if nothing hangs on the last element yet, so that the place of the next one is certain; else the start. */
+    /* The leaf and the visible run that end at that position; the number of visible elements of the leaf before it; its index. `next` is
+     * the name that would continue the run if its last element has no children yet, otherwise the start. */
 
     int leaf = UNKNOWN;
     int run;
@@ -34,7 +34,7 @@ final class LastEdit {
         set(UNKNOWN, 0, 0, UNKNOWN, Authors.START);
     }
 
-    /** Moves on by elements that were inserted there, or back by those that were removed. */
+    /** Advances by the number of inserted elements; negative for removed ones. */
     void move(int by) {
         shown += by;
         index += index == UNKNOWN ? 0 : by;

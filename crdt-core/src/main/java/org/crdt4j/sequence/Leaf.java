@@ -6,20 +6,20 @@ import org.crdt4j.causality.DotStore.Owner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some runs of an {@link Order} that stand side by side, in columns, with the units of those that are visible. Elements of a run have consecutive
- * names, and each but the first is the right child of the one before it.
+ * Adjacent runs of an {@link Order}, stored in columns, with the units of the visible ones. The elements of a run have consecutive names,
+ * and each but the first is the right child of the previous one.
  */
 final class Leaf {
 
-    /* The holder of `key` may edit this leaf. Units stand around a gap, which is where the last edit was. The numbers of all elements are between
-     * least and greatest, so most leaves can be passed over when an element is looked for without an index. */
+    /* Only the holder of `key` may edit this leaf. The units are in a gap buffer. The numbers of all elements are between `least` and
+     * `greatest`, so a search without an index can skip most leaves. */
 
     final Owner key;
     int id;
     final Content content;
 
-    /* of each run: its first name; the nearest element in whose right subtree the first is; the parent of the first if it is a left child, else the
-     * start; how many elements there are, below 0 if they are removed */
+    /* for each run: its first name; the nearest element whose right subtree contains it; its parent if it is a left child, otherwise the
+     * start; its length, negative if it is removed */
     private long[] names;
     private long[] unders;
     private long[] leftOfs;
@@ -67,7 +67,7 @@ final class Leaf {
         return size;
     }
 
-    /** How many elements are visible. */
+    /** Returns the number of visible elements. */
     int shown() {
         return shown;
     }
@@ -101,7 +101,7 @@ final class Leaf {
         return size > content.mostRuns || shown > content.mostUnits;
     }
 
-    /** Which run has an element, -1 if none has. */
+    /** Returns the run that contains an element, or -1. */
     int find(long name) {
         for (int run = 0; run < size; run++) {
             if (has(run, name)) {
@@ -111,12 +111,12 @@ final class Leaf {
         return -1;
     }
 
-    /** Whether an element may be here, by its number. */
+    /** Returns whether this leaf may contain an element with a given number. */
     boolean mayHave(long number) {
         return number >= least && number <= greatest;
     }
 
-    /** The least name from one to another whose element is here, the one after if there is none. */
+    /** Returns the lowest present name in a range, or {@code high + 1} if there is none. */
     long firstOf(long low, long high) {
         long first = high + 1;
         if (Authors.numberOf(low) <= greatest && Authors.numberOf(high) >= least) {
@@ -129,7 +129,7 @@ final class Leaf {
         return first;
     }
 
-    /** How many visible elements are in the runs from one up to, and not including, another. */
+    /** Returns the number of visible elements in a range of runs, whose end is exclusive. */
     int shownBetween(int from, int to) {
         int between = 0;
         for (int run = from; run < to; run++) {
@@ -138,7 +138,7 @@ final class Leaf {
         return between;
     }
 
-    /** The nearest visible run before another, -1 if there is none. */
+    /** Returns the nearest visible run before a given one, or -1. */
     int visibleBefore(int run) {
         int before = run - 1;
         while (before >= 0 && lengths[before] < 0) {
@@ -147,7 +147,7 @@ final class Leaf {
         return before;
     }
 
-    /** Which run has a visible element, in the upper half, and which of it that is: by how many visible ones stand before it. */
+    /** Returns the run of the visible element at an index in the upper 32 bits, and its offset in the lower. */
     long runAt(int unit) {
         int left = unit;
         int run = 0;
@@ -180,7 +180,7 @@ final class Leaf {
         note(name, Math.abs(length));
     }
 
-    /** Inserts a run before an element, without its units, and says which run it is in now. */
+    /** Inserts a run before an element, without its units, and returns the run that now contains it. */
     int insert(int at, int offset, long name, int length, long under, long leftOf) {
         note(name, Math.abs(length));
         if (offset > 0) {
@@ -202,13 +202,13 @@ final class Leaf {
         return at;
     }
 
-    /** Makes a visible run longer. */
+    /** Extends a visible run. */
     void extend(int run, int by) {
         lengths[run] += by;
         greatest = Math.max(greatest, Authors.numberOf(names[run]) + lengths[run] - 1);
     }
 
-    /** Removes some elements of a visible run, before the first of which so many visible ones stand. */
+    /** Removes elements of a visible run; {@code before} is the number of visible elements before them. */
     void remove(int run, int offset, int count, int before) {
         if (gap == before + count) {
             gap = before;
@@ -269,7 +269,7 @@ final class Leaf {
                 && (long) Math.abs(lengths[run]) + Math.abs(length) <= Integer.MAX_VALUE;
     }
 
-    /* whether a run goes on where the one before ends, if one is visible and the other is removed */
+    /* returns whether a run continues the previous one; `areUnlike` requires exactly one of them to be removed */
     private boolean isRestOf(int run, int next, boolean areUnlike) {
         return run >= 0
                 && next < size
@@ -318,7 +318,7 @@ final class Leaf {
         greatest = Math.max(greatest, number + length - 1);
     }
 
-    /** Moves what is here from an element on into a new leaf. */
+    /** Moves an element and all that follow it into a new leaf. */
     Leaf takeFrom(int run, int offset, int newId) {
         Leaf rest = new Leaf(key, newId, content, size - run + 2);
         int kept = shownBetween(0, run) + offset;
@@ -347,7 +347,7 @@ final class Leaf {
         return rest;
     }
 
-    /** Gives back the room for more, of which none is expected. */
+    /** Releases unused capacity. */
     void trim() {
         names = Arrays.copyOf(names, size);
         unders = Arrays.copyOf(unders, size);
@@ -357,7 +357,7 @@ final class Leaf {
         units = content.slice(units, 0, shown);
     }
 
-    /** Inserts units before one. */
+    /** Inserts units at an index. */
     void insertUnits(int at, @Nullable Object source, int from, int count) {
         if (source == null) {
             return;

@@ -4,13 +4,13 @@ package org.crdt4j.sequence;
 import java.util.Arrays;
 import java.util.List;
 
-/** The leaves of an {@link Order} side by side, with how many visible elements each has. */
+/** The leaves of an {@link Order}, with the number of visible elements in each. */
 final class Leaves {
 
-    /* `shown` has the visible elements of each leaf, `sums` those of each GROUP of leaves, for looking up an index. Edits are mostly where the last one
-     * was, so the search begins at the leaf that was found last. That is a hint, which threads that read a snapshot may overwrite at any time. */
+    /* `shown` counts the visible elements of each leaf, and `sums` those of each GROUP of leaves. Most edits are near the previous one,
+     * so a search starts at the leaf that was found last. That is only a hint, which readers of a snapshot may overwrite at any time. */
 
-    /** A leaf, and how many visible elements are before it. */
+    /** A leaf, and the number of visible elements before it. */
     record Finger(int leaf, int before) {}
 
     private static final Finger BEGINNING = new Finger(0, 0);
@@ -30,7 +30,7 @@ final class Leaves {
         sums = new int[1];
     }
 
-    /** Those into which runs were packed. */
+    /** Takes the leaves of a {@link Packing}. */
     Leaves(List<Leaf> parts) {
         size = parts.size();
         leaves = new Leaf[Math.max(1, size)];
@@ -41,7 +41,7 @@ final class Leaves {
         sumFrom(0);
     }
 
-    /** A copy, which shares the leaves. */
+    /** Creates a copy that shares the leaves. */
     Leaves(Leaves other) {
         leaves = other.leaves.clone();
         shown = other.shown.clone();
@@ -55,7 +55,7 @@ final class Leaves {
         return size;
     }
 
-    /** How many elements are visible. */
+    /** Returns the number of visible elements. */
     int length() {
         return length;
     }
@@ -64,7 +64,7 @@ final class Leaves {
         return leaves[at];
     }
 
-    /** The least name from one to another whose element is here, the one after if there is none. */
+    /** Returns the lowest present name in a range, or {@code high + 1} if there is none. */
     long firstOf(long low, long high) {
         long first = high + 1;
         for (int leaf = 0; leaf < size; leaf++) {
@@ -73,7 +73,7 @@ final class Leaves {
         return first;
     }
 
-    /** Puts a leaf in place of another with the same elements. */
+    /** Replaces a leaf by one with the same elements. */
     void set(int at, Leaf leaf) {
         leaves[at] = leaf;
     }
@@ -83,7 +83,7 @@ final class Leaves {
         size = 1;
     }
 
-    /** The leaf of a visible element. */
+    /** Returns the leaf of the visible element at an index. */
     Finger find(int index) {
         Finger start = finger;
         int leaf = start.leaf;
@@ -117,7 +117,7 @@ final class Leaves {
         return new Finger(leaf, before);
     }
 
-    /** How many visible elements are before a leaf. */
+    /** Returns the number of visible elements before a leaf. */
     int shownBefore(int leaf) {
         Finger start = finger;
         int before = start.before;
@@ -141,7 +141,7 @@ final class Leaves {
         return before;
     }
 
-    /** Notes that a leaf has more visible elements, or fewer. */
+    /** Records a change in the number of visible elements of a leaf. */
     void grow(int at, int by) {
         shown[at] += by;
         sums[at / GROUP] += by;
@@ -152,7 +152,7 @@ final class Leaves {
         }
     }
 
-    /** Puts leaves in place of one, and says how many more there are. */
+    /** Replaces a leaf by several, and returns how many were added. */
     int divide(int at, List<Leaf> parts) {
         int added = parts.size() - 1;
         if (size + added > leaves.length) {

@@ -10,7 +10,7 @@ final class Listing {
 
     private Listing() {}
 
-    /** The elements of an order, and those that have no place. */
+    /** Returns the elements of an order together with some that are not placed. */
     static Elements of(Order order, Elements others) {
         List<Span> spans = new ArrayList<>(others.spans());
         Authors authors = order.authors();

@@ -10,13 +10,13 @@ import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a part of a {@link RichText} was marked with. Its ends are beside characters, so they move with these.
+ * A mark on a range of a {@link RichText}. Its ends are attached to characters, and move with them.
  *
- * @param name what it is about, such as "bold"
- * @param value what it says, null if it takes the mark away
- * @param first the first character of the part
+ * @param name the name, such as "bold"
+ * @param value the value, null if this removes the marks with that name
+ * @param first the first character of the range
  * @param end the character at which it ends, null for the end of the text
- * @param includesEnd whether that character belongs to the part; if not, what is typed before it does too
+ * @param includesEnd whether that character is the last of the range; otherwise the range ends before it, and grows
  */
 public record Mark(
         String name,
@@ -25,7 +25,7 @@ public record Mark(
         @Nullable Dot end,
         boolean includesEnd) {
 
-    /* The end in bytes: none, the character after the part, or the last one of it. */
+    /* The encoding of the end: none, the character after the range, or its last character. */
     private static final int OPEN = 0;
     private static final int BEFORE = 1;
     private static final int AFTER = 2;

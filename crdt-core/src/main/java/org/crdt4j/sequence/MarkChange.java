@@ -12,20 +12,21 @@ import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.ReplicaContext;
 
 /**
- * Marks of a {@link RichText} that were written in place of others, so that this can be taken back.
+ * A recorded change of the marks of a {@link RichText}.
  *
- * @param before what was under these names
- * @param after what is there now, nothing if it was replaced
+ * @param before the marks that were replaced, by key
+ * @param after the new marks by key; empty for the replaced ones
  */
 record MarkChange(Map<String, DotFun<Stamped<Mark>>> before, Map<String, DotFun<Stamped<Mark>>> after)
         implements Step.Change {
 
     /**
-     * What has to come under which name. The marks that were replaced come back with their times, so those that others have made since count more.
+     * Returns the writes that revert this change. Replaced marks are restored with their original times, so later marks of other users
+     * still win.
      *
      * @param store the current text and marks
-     * @param surroundings give new events
-     * @return nothing if no mark of the change is left
+     * @param surroundings provides new events
+     * @return the writes by key; none if the change no longer has an effect
      */
     Map<String, DotFun<Stamped<Mark>>> reverted(RichStore store, ReplicaContext surroundings) {
         DotMap<String, DotFun<Stamped<Mark>>> present = store.marks();

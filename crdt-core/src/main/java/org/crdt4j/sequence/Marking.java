@@ -15,7 +15,7 @@ import org.crdt4j.crdt.RichTextChange.Marked;
 import org.crdt4j.crdt.TextChange;
 import org.jspecify.annotations.Nullable;
 
-/** Which marks each part of a text has: of each name the latest that covers it. */
+/** The marks of each range of a text: for each name, the latest mark that covers it. */
 final class Marking {
 
     private record Write(Dot dot, Stamped<Mark> mark) {}
@@ -23,7 +23,7 @@ final class Marking {
     private static final Comparator<Write> LATEST_LAST =
             Comparator.comparing((Write write) -> write.mark.time()).thenComparing(Write::dot);
 
-    /* the marks from each index on, up to the next; the last index is the length */
+    /* the marks from each index up to the next; the last index is the length */
     private final TreeMap<Integer, Map<String, Mark>> parts = new TreeMap<>();
 
     private Marking(int length) {
@@ -47,7 +47,7 @@ final class Marking {
         return marking;
     }
 
-    /* a mark shows as soon as both of its ends are here */
+    /* a mark takes effect once the characters at both of its ends have arrived */
     private void add(@Nullable Mark mark, Order order) {
         if (mark != null) {
             int from = startOf(mark, order);
@@ -58,13 +58,13 @@ final class Marking {
         }
     }
 
-    /** The index at which a mark begins, -1 if its first character is not here. */
+    /** Returns the index at which a mark begins, or -1 if its first character is absent. */
     static int startOf(Mark mark, Order order) {
         Place first = order.find(mark.first().replica(), mark.first().counter());
         return first == null ? -1 : order.indexOf(first);
     }
 
-    /** The index at which a mark ends, -1 if the character there is not here. */
+    /** Returns the index at which a mark ends, or -1 if the character there is absent. */
     static int endOf(Mark mark, Order order) {
         Dot end = mark.end();
         if (end == null) {
@@ -77,7 +77,7 @@ final class Marking {
         return order.indexOf(last) + (mark.includesEnd() && !order.run(last).removed() ? 1 : 0);
     }
 
-    /** Whether a part that is marked again has all that an older mark has, whatever will be typed there. */
+    /** Returns whether a new mark hides an older one completely, including text that is inserted later. */
     static boolean covers(Mark newer, Mark older, Order order) {
         Place first = order.find(older.first().replica(), older.first().counter());
         if (first == null || !newer.name().equals(older.name()) || first.isBefore(order.get(newer.first()))) {
@@ -94,12 +94,12 @@ final class Marking {
     }
 
     /**
-     * The same mark of the same characters after these have got new names.
+     * Returns a mark of the same characters after they were renamed.
      *
      * @param mark the mark
      * @param order the characters by their old names
-     * @param names the new names of those that are visible
-     * @return null if it marks none
+     * @param names the new names of the visible characters
+     * @return the mark, or null if it covers no character
      */
     static @Nullable Mark moved(Mark mark, Order order, Map<Uniting.Element, Dot> names) {
         int from = startOf(mark, order);
@@ -152,7 +152,7 @@ final class Marking {
         return values;
     }
 
-    /** The text in parts that have the same marks. */
+    /** Returns the text as passages with uniform marks. */
     List<Passage> passages(Order order) {
         List<Passage> passages = new ArrayList<>();
         int from = 0;
@@ -167,7 +167,7 @@ final class Marking {
         return passages;
     }
 
-    /** Moves the parts as a change of the text does; what it inserts has no marks. */
+    /** Shifts the ranges according to a change of the text. Inserted text has no marks. */
     void apply(TextChange change) {
         for (TextChange.Splice splice : change.splices()) {
             int end = splice.index() + splice.removed();
@@ -184,7 +184,7 @@ final class Marking {
         }
     }
 
-    /** The parts that have other marks in a later marking of the same text. */
+    /** Returns the ranges whose marks differ in a later marking of the same text. */
     List<Marked> differencesTo(Marking later) {
         List<Marked> marked = new ArrayList<>();
         int from = 0;

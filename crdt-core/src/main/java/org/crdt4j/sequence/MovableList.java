@@ -20,15 +20,15 @@ import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list whose items can be moved and set while others do the same (movable list CRDT), as tasks on a board, or songs in a playlist.
+ * A list whose items can be moved and set concurrently (movable list CRDT), such as tasks on a board or songs in a playlist.
  *
- * <p>An item stays the same one when it is moved or set. Of concurrent moves of one item the latest counts, and so it is with concurrent sets; the item is never
- * doubled. Of a concurrent set and move both count. An item that is moved or set while another replica removes it stays. Concurrent inserts at one place are both
- * there, one after the other; what one replica adds in a row is not mixed with the rest.
+ * <p>An item keeps its identity when it is moved or set, and is never duplicated. Of concurrent moves of one item the latest wins, and
+ * likewise of concurrent sets; a concurrent set and move both take effect. A move or set wins over a concurrent removal. Concurrent inserts
+ * at one position are all kept, and the items that one replica adds in a row are not interleaved with others.
  *
- * <p>Deltas may come in any order, late, twice and with gaps. Asking takes O(1); a change O(log n), and moving n references in memory. A removed item leaves
- * nothing behind. Each item says itself where it is: mostly in some 20 bytes, more where many items were put between each other again and again. A
- * {@link Sequence} takes less memory and is quicker for many elements. Values must be immutable. Not thread-safe.
+ * <p>Deltas may arrive in any order, late, twice and with gaps. A query takes O(1); a change takes O(log n) and shifts up to n references.
+ * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after repeated inserts
+ * between the same items. For many elements, a {@link Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
  *
  * <p>Kleppmann, "Moving Elements in List CRDTs", 2020.
  *
@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
         implements EditableList<E> {
 
-    /* An item has the name of the event that added it. A write of it replaces all writes that its author has seen, and says all that these had led to. */
+    /* The key of an item is the event that added it. A write replaces all writes that its author has seen, and contains their merged
+     * result. */
 
     private static final CausalType<MovableList<Object>, DotMap<String, DotFun<Item<Object>>>, ListChange<Object>>
             TYPE = new CausalType<>(
@@ -46,15 +47,15 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
                     MovableList::new,
                     WireFormat.dotMap(WireFormat.dotFun(Item.format())));
 
-    /* made when it is first needed; threads that only read may do so at once */
+    /* built on demand, possibly by several readers at once */
     private volatile @Nullable Items<E> items;
 
     private final Recorder recorder = new Recorder();
 
     /**
-     * An empty list.
+     * Creates an empty list.
      *
-     * @param replicaContext its surroundings
+     * @param replicaContext the context of its replica
      */
     public MovableList(ReplicaContext replicaContext) {
         this(replicaContext, DotMap.empty());
@@ -65,10 +66,10 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     /**
-     * The type.
+     * Returns the type descriptor.
      *
      * @param <E> the values
-     * @return its descriptor
+     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<MovableList<E>, DotMap<String, DotFun<Item<E>>>, ListChange<E>> type() {
@@ -94,7 +95,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         return items().get(Objects.checkIndex(index, size())).value();
     }
 
-    /** The values now. Takes O(size). */
+    /** Returns the current values. Takes O(size). */
     @Override
     public List<E> value() {
         return items().values();
@@ -147,12 +148,12 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     /**
-     * Gives an item another value.
+     * Sets the value of an item.
      *
-     * @param index where it is
+     * @param index the index, from 0
      * @param value the value
      * @return the delta
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Causal<DotMap<String, DotFun<Item<E>>>> set(int index, E value) {
         String key = items().get(Objects.checkIndex(index, size())).key();
@@ -165,10 +166,10 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     /**
      * Moves an item.
      *
-     * @param from where it is
-     * @param to where it will be: its index after the move
-     * @return the delta; it says nothing if both are the same
-     * @throws IndexOutOfBoundsException if there is no such item or place
+     * @param from the current index
+     * @param to the index after the move
+     * @return the delta, which is empty if both indexes are equal
+     * @throws IndexOutOfBoundsException if an index is out of range
      */
     public Causal<DotMap<String, DotFun<Item<E>>>> move(int from, int to) {
         Objects.checkIndex(from, size());
@@ -230,7 +231,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         }
     }
 
-    /** An item that stands elsewhere in the changed copy is moved, and one that has another value is set. */
+    /** Moves the items that have another position in the changed copy, and sets those that have another value. */
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> edit(List<? extends E> before, List<? extends E> after) {
         after.forEach(this::admit);
@@ -243,8 +244,8 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     /**
-     * Undoes the latest step of which something is left: items are where they were, with the values that they had. What others have moved, set or removed since
-     * stays as it is.
+     * Undoes the latest step that still has an effect, restoring the positions and values of its items. Moves, sets and removals that other
+     * users have made since are kept.
      */
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> undo(History history) {
@@ -256,7 +257,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         return inOneDelta(() -> history.redo(this::revert));
     }
 
-    /* a history belongs to one list, so its items have the values of this one */
+    /* a history belongs to one list, so its items have the value type of this list */
     @SuppressWarnings("unchecked")
     private Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         if (!(change instanceof ItemChange<?> known)) {
@@ -278,13 +279,13 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         }
     }
 
-    /** A cursor that stays after the item before it, and goes with that one when it is moved. */
+    /** Returns a cursor that is attached to the item before it, and follows it when it is moved. */
     @Override
     public Cursor cursor(int index) {
         return cursor(index, false);
     }
 
-    /** A cursor that stays before the item after it, and goes with that one when it is moved: so it is a reference to that item. */
+    /** Returns a cursor that is attached to the item after it, and follows it when it is moved. It serves as a reference to that item. */
     @Override
     public Cursor cursorBefore(int index) {
         return cursor(index, true);
@@ -299,7 +300,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
                 index == size() ? null : Cursor.nameOf(items().get(index).key()));
     }
 
-    /** Where a cursor stands now. If its item was removed, that is beside the other neighbour that it had, or else at the index at which it was made. */
+    /** Returns the current index of a cursor. If its item was removed, the other neighbour is used, and otherwise the original index. */
     @Override
     public int indexOf(Cursor cursor) {
         return Cursors.indexOf(size(), cursor, new Cursors.Neighbours() {
@@ -316,7 +317,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         });
     }
 
-    /** Where an item is, by its name; below 0 if it is not here. */
+    /** Returns the index of an item, or a negative number if it is absent. */
     int indexOfKey(String key) {
         return items().indexOf(key, store());
     }

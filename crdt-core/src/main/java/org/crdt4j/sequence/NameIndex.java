@@ -3,11 +3,11 @@ package org.crdt4j.sequence;
 
 import java.util.Arrays;
 
-/** In which leaf of an {@link Order} each element is, by its name. */
+/** Maps the name of each element of an {@link Order} to its leaf. */
 final class NameIndex {
 
-    /* Ascending names, in blocks: an element is in the leaf that stands beside the greatest name up to its own, if it is anywhere. So neighbours in
-     * one leaf take one entry, however many they are. */
+    /* Ascending names in blocks. If an element exists, it is in the leaf of the greatest entry up to its name, so any number of
+     * consecutive names in one leaf take one entry. */
 
     private static final int MOST = 128;
 
@@ -17,11 +17,11 @@ final class NameIndex {
     private int blocks = 1;
     private int recent;
 
-    /* of each author the greatest name, and the leaf that has it */
+    /* for each author: the greatest name, and its leaf */
     private long[] greatest = new long[4];
     private int[] latest = new int[4];
 
-    /** The leaf that has an element if any has, -1 if none has. */
+    /** Returns the only leaf that may contain an element, or -1. */
     int find(long name) {
         int block = blockOf(name);
         int at = floor(block, name);
@@ -61,7 +61,7 @@ final class NameIndex {
         return low;
     }
 
-    /** Notes where elements with consecutive names are. */
+    /** Records the leaf of elements with consecutive names. */
     void put(long first, int length, int leaf) {
         int author = Authors.authorOf(first);
         if (author >= greatest.length) {

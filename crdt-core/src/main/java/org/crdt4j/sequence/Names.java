@@ -8,7 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names of elements in the order in which they stood side by side.
+ * The names of adjacent elements, in their order.
  *
  * @param ranges the names, as ranges of consecutive ones
  */
@@ -26,7 +26,7 @@ record Names(List<Range> ranges) {
         return new Names(List.of(new Range(origin, first, length)));
     }
 
-    /** The names of a visible part. */
+    /** Returns the names of a range of visible elements. */
     static Names in(Order order, int from, int to) {
         List<Range> ranges = new ArrayList<>();
         for (int index = from; index < to; ) {
@@ -65,10 +65,10 @@ record Names(List<Range> ranges) {
     }
 
     /**
-     * Elements that were inserted again and have new names now.
+     * The new names of elements that were inserted again.
      *
      * @param old the old names
-     * @param origin who inserted them
+     * @param origin the replica that inserted them
      * @param first the number of the first; the others follow it
      */
     record Renaming(Names old, ReplicaId origin, long first) {
@@ -102,7 +102,7 @@ record Names(List<Range> ranges) {
             return new Names(renamed);
         }
 
-        /* as many names from a number on as are renamed alike */
+        /* returns the new names of the longest prefix of a range that stays consecutive */
         private Range of(ReplicaId replica, long low, long high) {
             long next = first;
             long end = high;

@@ -11,7 +11,7 @@ import org.crdt4j.sequence.SequenceOperation.Insert;
 import org.crdt4j.sequence.SequenceOperation.Remove;
 import org.crdt4j.sequence.SequenceOperation.Side;
 
-/** How operations on texts and lists are written. */
+/** The format of operations on texts and lists. */
 final class OperationsFormat implements WireFormat<SequenceOperation> {
 
     /* The first number: 0 for a clear, 1 for a removal, else an insert: 2 + the form + FORMS * its length. */

@@ -10,16 +10,13 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The elements of a sequence in their order, visible and removed ones, as runs in leaves. It knows nothing of why they stand so; that is for
- * {@link Placing}.
- */
+/** The visible and removed elements of a sequence in their order, as runs in leaves. {@link Placing} decides where new ones go. */
 final class Order {
 
-    /* A copy shares the leaves: as each side then has a key of its own, either copies a leaf before it edits it. Threads that copy a snapshot at
-     * once all change its key, which does no harm: a snapshot is not edited any more. The index of names belongs to the one who edits, and goes
-     * with the first copy; who has none makes it when it is needed. What was found last (recent) is a hint, which any thread may overwrite.
-     * What is written in this way is transient. */
+    /* A copy shares the leaves. Both sides get a new key, so each copies a leaf before editing it. Threads that copy a snapshot
+     * concurrently all change its key, which is harmless because a snapshot is never edited. The index of names belongs to the editor:
+     * it moves to the first copy, and is otherwise built on demand. `recent` is a hint that any thread may overwrite. Fields that
+     * readers write are transient. */
 
     final Content content;
     private transient Owner key;
@@ -62,7 +59,7 @@ final class Order {
         return new Order(this);
     }
 
-    /** The order in which runs were packed. */
+    /** Returns the order of packed runs. */
     static Order of(Packing parts, Authors authors) {
         Order order = new Order(parts.content, parts.key, new Leaves(parts.leaves()));
         order.authors = authors;
@@ -70,7 +67,7 @@ final class Order {
         return order;
     }
 
-    /** How many elements are visible. */
+    /** Returns the number of visible elements. */
     int length() {
         return leaves.length();
     }
@@ -91,7 +88,7 @@ final class Order {
         return authors;
     }
 
-    /** The name of an element, whose author is noted if it is new. */
+    /** Returns the name of an element, and numbers its author if it is new. */
     long nameOf(ReplicaId origin, long number) {
         long known = authors.find(origin, number);
         if (known != Authors.UNKNOWN) {
@@ -102,7 +99,7 @@ final class Order {
         }
         if (number > Authors.MOST) {
             throw new LimitExceededException(
-                    "more than " + Authors.MOST + " events of one replica: texts and lists name none beyond");
+                    "more than " + Authors.MOST + " events of one replica: texts and lists cannot number further elements");
         }
         authors.add(origin);
         return authors.find(origin, number);
@@ -118,7 +115,7 @@ final class Order {
         return run(place.leaf(), place.run());
     }
 
-    /** The place of a visible element. */
+    /** Returns the place of the visible element at an index. */
     Place at(int index) {
         Leaves.Finger found = leaves.find(index);
         Leaf leaf = leaves.get(found.leaf());
@@ -129,32 +126,32 @@ final class Order {
         return new Place(found.leaf(), recentRun, (int) run);
     }
 
-    /** The place of the visible element before an index above 0. */
+    /** Returns the place of the visible element before a positive index. */
     Place before(int index) {
         return index == last.index
                 ? new Place(last.leaf, last.run, leaves.get(last.leaf).length(last.run) - 1)
                 : at(index - 1);
     }
 
-    /** Whether the last edit, which was made here, ended at an index. */
+    /** Returns whether the last edit was local and ended at an index. */
     boolean isEdited(int index) {
         return index == last.index;
     }
 
-    /** A visible character. */
+    /** Returns the visible character at an index. */
     char charAt(int index) {
         Leaves.Finger found = leaves.find(index);
         return leaves.get(found.leaf()).charAt(index - found.before());
     }
 
-    /** The place of an element, null if it is not here. Any thread may ask. */
+    /** Returns the place of an element, or null if it is absent. Safe for any thread. */
     @Nullable
     Place find(ReplicaId origin, long number) {
         long name = authors.find(origin, number);
         return name == Authors.UNKNOWN ? null : findNear(name);
     }
 
-    /** The same without an index: quick if the element is near the last one that was found. */
+    /** Searches without the index, which is fast if the element is near the one that was found last. */
     @Nullable
     Place findNear(long name) {
         long number = Authors.numberOf(name);
@@ -182,7 +179,7 @@ final class Order {
         return new Place(leaf, run, (int) (name - leaves.get(leaf).name(run)));
     }
 
-    /** The place of an element, null if it is not here. Only for the one who edits. */
+    /** Returns the place of an element, or null if it is absent. Only for the editor. */
     @Nullable
     Place locate(long name) {
         int leaf = recent;
@@ -208,18 +205,18 @@ final class Order {
         return new Place(leaf, run, (int) (name - leaves.get(leaf).name(run)));
     }
 
-    /** The place of an element that is here. Only for the one who edits. */
+    /** Returns the place of an element that must be present. Only for the editor. */
     Place get(long name) {
         Place place = locate(name);
         if (place == null) {
-            throw new IllegalStateException("an element that others hang on is lost");
+            throw new IllegalStateException("the parent of an element is missing");
         }
         return place;
     }
 
-    /** The same for any thread. */
+    /** Returns the place of an element that must be present. Safe for any thread. */
     Place get(Dot dot) {
-        return Objects.requireNonNull(find(dot.replica(), dot.counter()), "an element that was named is lost");
+        return Objects.requireNonNull(find(dot.replica(), dot.counter()), "an element that is referred to is missing");
     }
 
     private Whereabouts whereabouts() {
@@ -231,7 +228,7 @@ final class Order {
         return known;
     }
 
-    /** The last number from one to another before the next element of that author that is here; the element with the first number is not. */
+    /** Returns the end of the range of absent numbers that begins at {@code low}, at most {@code high}. */
     long endOfGap(ReplicaId origin, long low, long high) {
         long name = authors.find(origin, low);
         if (name == Authors.UNKNOWN) {
@@ -250,13 +247,13 @@ final class Order {
         return leaves.get(place.leaf()).name(place.run()) + place.offset();
     }
 
-    /** The nearest element in whose right subtree an element is. */
+    /** Returns the nearest element whose right subtree contains a given one. */
     long under(Place place) {
         Leaf leaf = leaves.get(place.leaf());
         return place.offset() == 0 ? leaf.under(place.run()) : leaf.name(place.run()) + place.offset() - 1;
     }
 
-    /** The parent of a left child, the start for others. */
+    /** Returns the parent of a left child, and the start for any other element. */
     long leftOf(Place place) {
         return place.offset() == 0 ? leaves.get(place.leaf()).leftOf(place.run()) : Authors.START;
     }
@@ -265,7 +262,7 @@ final class Order {
         return leaves.get(place.leaf()).isRemoved(place.run());
     }
 
-    /** The same place, at the beginning of the next run or leaf if it is at the end of one; null at the end of all. */
+    /** Returns a place, moved to the next run or leaf if it is past the end of one; null at the end of the sequence. */
     @Nullable
     Place next(int leaf, int run, int offset) {
         int atLeaf = leaf;
@@ -288,7 +285,7 @@ final class Order {
         return next(place.leaf(), place.run(), place.offset() + 1);
     }
 
-    /** The first element of the next run. */
+    /** Returns the first element of the next run. */
     @Nullable
     Place nextRun(Place place) {
         return next(place.leaf(), place.run(), leaves.get(place.leaf()).length(place.run()));
@@ -307,7 +304,7 @@ final class Order {
         return new Place(leaf, run, leaves.get(leaf).length(run) - 1);
     }
 
-    /** The index of a visible element, or that which an element would have if it were visible. */
+    /** Returns the index of an element; for a removed one, the index that it would have. */
     int indexOf(Place place) {
         Leaf leaf = leaves.get(place.leaf());
         boolean isRemoved = place.run() == leaf.size() || leaf.isRemoved(place.run());
@@ -315,18 +312,19 @@ final class Order {
     }
 
     /**
-     * Inserts elements where those end that were inserted last, if they go on from them. Nothing hangs on what is so new, so their place is certain.
+     * Appends elements to the run that was inserted last, if they continue it. Its last element has no children yet, so no search is
+     * needed.
      *
-     * @param index where they are to stand
-     * @param name the first of them
-     * @param units an array of what they are
-     * @return whether they go on, and are here now
+     * @param index the index of the insert
+     * @param name the name of the first element
+     * @param units their units
+     * @return whether they were inserted
      */
     boolean insertNext(int index, long name, Object units) {
         return index == last.index && insertNext(name, units);
     }
 
-    /** The same wherever that is. */
+    /** Does the same without checking the index. */
     boolean insertNext(long name, Object units) {
         if (name != last.next) {
             return false;
@@ -351,7 +349,7 @@ final class Order {
         return true;
     }
 
-    /** Notes the index at which the elements end that were just inserted. */
+    /** Records the index at which the last insert ended. */
     void noteIndex(int index) {
         last.index = last.leaf == LastEdit.UNKNOWN ? LastEdit.UNKNOWN : index;
     }
@@ -360,11 +358,11 @@ final class Order {
      * Inserts elements before a place, or at the end.
      *
      * @param before the place, null for the end
-     * @param name the first of them
-     * @param count how many there are, below 0 if they are removed
-     * @param under the nearest element in whose right subtree the first is
+     * @param name the name of the first element
+     * @param count their number, negative if they are removed
+     * @param under the nearest element whose right subtree contains the first
      * @param leftOf the parent of the first, if it is a left child
-     * @param units an array of what they are, null if they are removed
+     * @param units their units, null if they are removed
      */
     void insert(@Nullable Place before, long name, int count, long under, long leftOf, @Nullable Object units) {
         if (count > 0) {
@@ -374,7 +372,7 @@ final class Order {
             leaves.addFirst(new Leaf(key, nextId++, content, Packing.FIRST_ROOM));
             whereabouts.set(null);
         }
-        /* at the beginning of a leaf it might go on from the one before */
+        /* at the beginning of a leaf, the elements may continue the last run of the previous leaf */
         int at = before == null ? leaves.size() - 1 : before.leaf();
         int run = before == null ? leaves.get(at).size() : before.run();
         int offset = before == null ? 0 : before.offset();
@@ -410,7 +408,7 @@ final class Order {
                 : leaves.get(leaf).shownBetween(0, run);
     }
 
-    /** Removes some elements of one visible run, from a place on. */
+    /** Removes elements of one visible run, starting at a place. */
     void remove(Place from, int count) {
         int before = shownBefore(from.leaf(), from.run()) + from.offset();
         remove(from.leaf(), from.run(), from.offset(), count, before, LastEdit.UNKNOWN);
@@ -433,7 +431,7 @@ final class Order {
         }
     }
 
-    /** Removes visible elements if one run has them all, and says which the first is; {@link Authors#UNKNOWN} if they are in several. */
+    /** Removes visible elements if they are in one run, and returns the first name; otherwise returns {@link Authors#UNKNOWN}. */
     long remove(int index, int count) {
         if (index + count == last.index) {
             Leaf leaf = leaves.get(last.leaf);
@@ -456,7 +454,7 @@ final class Order {
         return first;
     }
 
-    /** Removes visible elements before which others of their run stay, if they end where the last edit did. */
+    /** Removes the elements just before the end of the last edit, unless they are the whole run. Returns whether it did. */
     boolean removeLast(long first, int count) {
         if (last.leaf == LastEdit.UNKNOWN) {
             return false;

@@ -17,7 +17,7 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of texts and lists: elements by their index.
+ * Base class of texts and lists: elements that are addressed by index.
  *
  * @param <C> the change reports
  */
@@ -36,7 +36,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         return store().order();
     }
 
-    /** A report for applications, of at least one splice. */
+    /** Converts one or more splices to a change report. */
     abstract C reportOf(List<Splices.Splice> splices);
 
     final Causal<SequenceStore> nothing() {
@@ -123,7 +123,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         }
     }
 
-    /** Joins a delta in place if it continues the last one and no one observes this object; otherwise nothing changes. */
+    /** Joins a delta in place if it continues the last one and this object has no observer; otherwise changes nothing. */
     final boolean take(TypedDelta delta) {
         return !isObserved()
                 && store().isEditable(owner())
@@ -131,7 +131,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
                         store(), replicaContext().seen(), replicaContext().context());
     }
 
-    /** The same for a removal from a single run. */
+    /** Does the same for a removal from a single run. */
     final boolean take(RemovalDelta delta) {
         return !isObserved()
                 && store().isEditable(owner())
@@ -148,7 +148,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         recorder.recordIn(history, edits);
     }
 
-    /** Takes back a change that was made here or in another copy of this object. */
+    /** Reverts a change that was made in this object or in another copy of it. */
     final Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         if (!(change instanceof Step.Spliced spliced)) {
             throw Step.foreign();
@@ -189,26 +189,26 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         return settled(Cursors.indexOf(order(), cursor));
     }
 
-    /** Refuses an index that is no place between two elements. */
+    /** Refuses an index that is not a valid position. */
     void checkPlace(int index) {
         Cursors.checkPlace(index, order().length());
     }
 
-    /** The nearest place that is not within something that belongs together. */
+    /** Returns the nearest index that does not split a surrogate pair. */
     int settled(int index) {
         return index;
     }
 
     /**
-     * Whether all elements that have come have a place. Those wait that were inserted beside others which are still to come.
+     * Returns whether all received elements are placed. An element waits if it was inserted beside one that has not arrived.
      *
-     * @return whether none waits
+     * @return whether no element is waiting
      */
     public final boolean isComplete() {
         return store().waiting().spans().isEmpty();
     }
 
-    /** Whether no element is visible; there may be removed ones, and some that wait for others. */
+    /** Returns whether no element is visible; there may be removed or waiting ones. */
     @Override
     public final boolean isVacant() {
         return order().length() == 0;
@@ -227,7 +227,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         return present.compacted(seen, CausalContext.of(stable), CausalContext.empty());
     }
 
-    /** The visible elements as runs that are as long as they can be: of each the first one, with a number that also says after which it stands. */
+    /** Passes one dot for each maximal run of visible elements. Its number is a hash of the first element and of the one before it. */
     @Override
     protected final void forEachVisibleDot(SequenceStore present, DotConsumer action) {
         Order order = present.order();
@@ -252,7 +252,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         }
     }
 
-    /* without the neighbour, texts in which whole runs have changed places would look the same */
+    /* without the neighbour, texts that differ only in the order of their runs would have the same fingerprint */
     private static long link(@Nullable Run last, long next) {
         long before = last == null
                 ? 0

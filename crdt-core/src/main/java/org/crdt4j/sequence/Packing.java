@@ -6,10 +6,10 @@ import java.util.List;
 import org.crdt4j.causality.DotStore.Owner;
 import org.jspecify.annotations.Nullable;
 
-/** Puts runs into leaves one after the other, and cuts those that are too long for one. */
+/** Fills leaves with runs in their order, and splits runs that are too long for one leaf. */
 final class Packing {
 
-    /** How many runs the first leaf of an order has room for: most texts and lists are small. */
+    /** The initial capacity of the first leaf, in runs. Most texts and lists are small. */
     static final int FIRST_ROOM = 4;
 
     final Content content;
@@ -20,11 +20,11 @@ final class Packing {
     private final List<Leaf> leaves = new ArrayList<>();
     private int nextId;
 
-    /* the units of the last leaf, which get an array of their own when all are there */
+    /* a buffer for the units of the last leaf, which are copied when it is complete */
     private Object units;
     private int filled;
 
-    /** Begins an order, whose leaves get some room. */
+    /** Starts a new order, whose leaves get some free capacity. */
     Packing(Content content) {
         this.content = content;
         key = new Owner();
@@ -37,12 +37,12 @@ final class Packing {
     }
 
     /**
-     * Begins with leaves that take the place of a full one.
+     * Starts the leaves that replace a full one.
      *
-     * @param full the full one
-     * @param firstRuns how many runs the first leaf gets at most
-     * @param mostUnits how many units each leaf gets at most
-     * @param nextId the number of the second leaf; the first keeps that of the full one
+     * @param full the full leaf
+     * @param firstRuns the maximum number of runs in the first leaf
+     * @param mostUnits the maximum number of units in each leaf
+     * @param nextId the id of the second leaf; the first keeps that of the full one
      */
     Packing(Leaf full, int firstRuns, int mostUnits, int nextId) {
         content = full.content;
@@ -55,7 +55,7 @@ final class Packing {
         units = content.make(0);
     }
 
-    /** Adds a run, as {@link Order#insert} takes it; its units stand in an array from a position on. */
+    /** Adds a run, with the arguments of {@link Order#insert}. Its units begin at {@code position} in {@code source}. */
     void add(long name, int count, long under, long leftOf, @Nullable Object source, int position) {
         int length = Math.abs(count);
         for (int from = 0; from < length; ) {
@@ -97,7 +97,7 @@ final class Packing {
         return nextId;
     }
 
-    /** All leaves, after the last run was added; none if there was no run. */
+    /** Returns all leaves; none if no run was added. Call it after the last run. */
     List<Leaf> leaves() {
         Leaf last = leaves.get(leaves.size() - 1);
         fill(last);

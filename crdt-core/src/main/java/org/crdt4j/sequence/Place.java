@@ -2,11 +2,11 @@
 package org.crdt4j.sequence;
 
 /**
- * Where an element stands in an {@link Order}, or the gap before it.
+ * The location of an element in an {@link Order}, or of the gap before it.
  *
- * @param leaf which leaf
- * @param run which run of the leaf
- * @param offset which element of the run
+ * @param leaf the position of the leaf
+ * @param run the run in the leaf
+ * @param offset the offset in the run
  */
 record Place(int leaf, int run, int offset) {
 

@@ -4,21 +4,21 @@ package org.crdt4j.sequence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the place of single elements in an {@link Order}, the same that {@link Arranging} gives them.
+ * Inserts individual elements into an {@link Order}, at the places that {@link Arranging} would give them.
  *
- * <p>The tree is that of Weidner and Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023, with two
- * changes: only visible elements become parents, so that each replica can forget removed ones by itself, and the author of an element counts,
- * see {@link Siblings}.
+ * <p>The tree is that of Weidner and Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023, with
+ * two changes. Only visible elements become parents, so each replica can drop removed ones independently. And the order of siblings depends
+ * on their authors: see {@link Siblings}.
  */
 final class Placing {
 
-    /* All that hangs right below an element follows it without a gap. `under` names the nearest element in whose right subtree another is, so it
-     * tells where such a subtree ends: at the first element whose `under` is before its root. */
+    /* The right subtrees of an element follow it directly. `under` is the nearest element whose right subtree contains a given one, so a
+     * subtree ends at the first element whose `under` is before its root. */
 
-    /* More steps in one join than this take longer than to arrange everything: who has left a million siblings at one place does not hold up others. */
+    /* Beyond this many steps in one join, rebuilding the order is faster. The limit keeps a million siblings from taking quadratic time. */
     private static final int MOST_STEPS = 1_000_000;
 
-    /* how many removed runs between two visible elements are gone through one by one */
+    /* the number of removed runs between two visible elements that are scanned one by one */
     private static final int NEAR = 64;
 
     private final Order order;
@@ -28,7 +28,7 @@ final class Placing {
         this.order = order;
     }
 
-    /** Begins to count the steps of a join. */
+    /** Starts counting the steps of a join. */
     void begin() {
         steps = 0;
     }
@@ -38,11 +38,11 @@ final class Placing {
     }
 
     /**
-     * Inserts new elements before the visible element at an index, or at the end, and says what the first hangs on.
+     * Inserts new elements before the visible element at an index, or at the end, and returns the parent and side of the first.
      *
-     * @param index where
-     * @param name the first of them
-     * @param units an array of what they are
+     * @param index the index of the insert
+     * @param name the name of the first element
+     * @param units their units
      */
     Anchor insert(int index, long name, Object units) {
         int count = Content.length(units);
@@ -51,7 +51,7 @@ final class Placing {
         Place next = left == null ? order.next(0, 0, 0) : order.next(left);
         Place below = next != null && order.under(next) == leftName ? next : null;
         boolean isForeign = leftName != Authors.START && !isBySame(leftName, name);
-        /* then all others are older, so nothing stands nearer to any parent */
+        /* with one author, all other elements are older, so no sibling is nearer to the parent */
         boolean isOnlyAuthor = order.authors().size() == 1;
         if ((below != null || isForeign) && index < order.length()) {
             Place right = next != null && !order.isRemoved(next) ? next : order.at(index);
@@ -69,13 +69,14 @@ final class Placing {
         return new Anchor(leftName, false);
     }
 
-    /* whether the element after is by the same author, and nothing stands between the two, as what a later life of the author wrote would */
+    /* returns whether the next element has the same author and the new one would be adjacent to it; a later incarnation could lie
+     * between */
     private boolean isOwn(long right, long name, Place place) {
         return isBySame(right, name)
                 && leftOf(place, right, order.under(place), name).equals(place);
     }
 
-    /** The left child that stands nearest to an element, the start if there is none. Any thread may ask. */
+    /** Returns the nearest left child of an element, or the start if it has none. Safe for any thread. */
     long nearestLeft(Place place) {
         long under = order.under(place);
         Place sibling = siblingBefore(place, under, true);
@@ -87,7 +88,7 @@ final class Placing {
                 == order.authors().origin(other).id();
     }
 
-    /** Whether the element at an index hangs right below the one before, or the start, if there are only removed ones between the two. */
+    /** Returns whether the visible element at an index is in a right subtree of the previous visible element, or of the start. */
     boolean isRightBelow(int index) {
         Place left = index == 0 ? null : order.at(index - 1);
         long leftName = left == null ? Authors.START : order.name(left);
@@ -95,7 +96,7 @@ final class Placing {
         return next != null && order.under(next) == leftName && isRightBelow(order.at(index), leftName, next);
     }
 
-    /* All that hangs right below an element follows it without a gap. So whatever stands up to the one in question has to hang there, and nothing else is asked. */
+    /* The right subtrees of an element are contiguous, so it is enough to check that all runs up to `right` belong to them. */
     private boolean isRightBelow(Place right, long leftName, Place next) {
         Place at = next;
         for (int passed = 0; passed < NEAR; passed++) {
@@ -120,7 +121,7 @@ final class Placing {
         return under == leftName;
     }
 
-    /* whether an element is in one of some runs that stand side by side */
+    /* returns whether an element is in one of some adjacent runs */
     private boolean isWithin(Place first, int runs, long name) {
         Place at = first;
         for (int left = runs; left > 0 && at != null; left--) {
@@ -133,13 +134,13 @@ final class Placing {
     }
 
     /**
-     * Inserts elements whose parent is here.
+     * Inserts elements whose parent is placed.
      *
-     * @param name the first of them
-     * @param count how many there are, below 0 if they are removed
-     * @param parent what the first hangs on
+     * @param name the name of the first element
+     * @param count their number, negative if they are removed
+     * @param parent the parent of the first
      * @param isLeft whether it is a left child
-     * @param units an array of what they are, null if they are removed
+     * @param units their units, null if they are removed
      */
     void insert(long name, int count, long parent, boolean isLeft, @Nullable Object units) {
         if (isLeft && parent != Authors.START) {
@@ -174,7 +175,7 @@ final class Placing {
         return Siblings.compare(name, sibling, parent, order.authors()) < 0;
     }
 
-    /* the first place after all that hangs right below an element */
+    /* returns the first place after the right subtrees of an element */
     private @Nullable Place endOf(Place root) {
         Place before = root;
         Place at = order.nextRun(root);
@@ -205,7 +206,7 @@ final class Placing {
         return at;
     }
 
-    /* the first place of all that hangs below an element */
+    /* returns the first place of the subtree of an element */
     private Place startOf(Place root, long under) {
         Place at = root;
         for (Place next = siblingBefore(at, under); next != null; next = siblingBefore(at, under)) {
@@ -219,7 +220,8 @@ final class Placing {
         return at;
     }
 
-    /* the element with the same `under` below which the one before a place hangs; null if the one before is `under` itself, or there is none */
+    /* Returns the ancestor with a given `under` of the element before a place; null if that element is `under` itself, or if there is
+     * none. */
     private @Nullable Place siblingBefore(Place at, long under) {
         return siblingBefore(at, under, false);
     }

@@ -11,11 +11,11 @@ import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in an order, between any two of which there is room for more. It says by itself where it is, so it needs no other place to be known or kept.
+ * A position in a dense order: there is always another one between any two. Positions can be compared without any other data.
  *
- * <p>It is a path in a tree like that of Weidner and Kleppmann, "The Art of the Fugue", 2023: what is left below a place comes before it, what is right
- * below it after it. So concurrent inserts at one place are not mixed. Places that one replica adds one after the other are a run, and take one step of the path
- * together: they ascend right below a place, and descend left below one.
+ * <p>A position is a path in a tree like that of Weidner and Kleppmann, "The Art of the Fugue", 2023. Left descendants come before a
+ * position and right descendants after it, so concurrent inserts are not interleaved. The positions that one replica adds in a row form a
+ * run, and share one step of the path: they ascend on the right side, and descend on the left.
  */
 public final class Position implements Comparable<Position> {
 
@@ -24,7 +24,7 @@ public final class Position implements Comparable<Position> {
      *
      * @param right whether it leads to the right
      * @param first the event that began the run
-     * @param number which event of its replica made this place
+     * @param number the number of the event that created this position
      */
     private record Step(boolean right, Dot first, long number) implements Comparable<Step> {
 
@@ -46,10 +46,10 @@ public final class Position implements Comparable<Position> {
     }
 
     /**
-     * A new position.
+     * Returns a new position between two others.
      *
-     * @param left the one before it, null for the start
-     * @param right the one after it, null for the end
+     * @param left the position before it, null for the start
+     * @param right the position after it, null for the end
      * @param event a new event
      */
     static Position between(@Nullable Position left, @Nullable Position right, Dot event) {
@@ -156,7 +156,7 @@ public final class Position implements Comparable<Position> {
                     Dot first = in.readDot(Dot::new);
                     long number = first.counter() + in.readCount();
                     if (number < 0) {
-                        throw WireInput.corrupt("a position with a number beyond all bounds");
+                        throw WireInput.corrupt("a position with a number out of range");
                     }
                     steps.add(new Step(right, first, number));
                 }

@@ -3,7 +3,7 @@ package org.crdt4j.sequence;
 
 import org.jspecify.annotations.Nullable;
 
-/** Knows which step of a {@link History} the present edits of an object belong to, if any. */
+/** Holds the step of a {@link History} in which the edits of an object are currently recorded, if any. */
 final class Recorder {
 
     private @Nullable Step step;

@@ -7,11 +7,11 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.SmallCover;
 
 /**
- * The removal of elements with consecutive names. It speaks of its own event.
+ * The removal of elements with consecutive names. Its causal context is its own event.
  *
- * @param replica who made it
- * @param event which of its events it is
- * @param origin who inserted the elements
+ * @param replica the replica that made the removal
+ * @param event the number of its event
+ * @param origin the replica that inserted the elements
  * @param first the number of the first
  * @param last the number of the last
  */

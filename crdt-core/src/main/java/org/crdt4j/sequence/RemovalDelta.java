@@ -7,7 +7,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.jspecify.annotations.Nullable;
 
-/** The delta that removes some elements with consecutive names. */
+/** The delta that removes elements with consecutive names. */
 final class RemovalDelta extends Causal<SequenceStore> {
 
     private final Content content;
@@ -36,7 +36,7 @@ final class RemovalDelta extends Causal<SequenceStore> {
         return target instanceof OrderedCrdt<?> sequence && sequence.take(this);
     }
 
-    /** Joins it into an order that may be edited, if one visible run has all the elements; else nothing changes. */
+    /** Joins this into an editable order if all its elements are in one visible run; otherwise changes nothing. */
     boolean joinInto(Order order, MutableCausalContext seen) {
         long name = order.authors().find(origin, first);
         if (name == Authors.UNKNOWN || !(order.removeLast(name, count) || removeFrom(order, order.locate(name)))) {

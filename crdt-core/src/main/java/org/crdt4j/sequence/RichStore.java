@@ -22,22 +22,22 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 
 /**
- * The dot store of a {@link RichText}: a text, and its marks by their names. Each is joined by itself.
+ * The dot store of a {@link RichText}: a text and its marks, which are joined independently.
  *
  * @param text the characters
- * @param marks the marks, each under the name of the event that made it
+ * @param marks the marks, each keyed by the event that created it
  */
 public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>> marks)
         implements DotStore<RichStore> {
 
     static final RichStore EMPTY = new RichStore(SequenceStore.empty(Content.TEXT), DotMap.empty());
 
-    /** The content of a delta that changes the text alone. */
+    /** Returns the store of a delta that changes only the text. */
     static RichStore ofText(SequenceStore text) {
         return new RichStore(text, DotMap.nothingTouched());
     }
 
-    /** The content of a delta that changes marks alone. */
+    /** Returns the store of a delta that changes only marks. */
     static RichStore ofMarks(DotMap<String, DotFun<Stamped<Mark>>> marks) {
         return new RichStore(EMPTY.text.addition(), marks);
     }
@@ -102,7 +102,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         return with(text.withdrawn(), marks.withdrawn());
     }
 
-    /** The characters get new names if the texts differ, and then all marks are written again for these. */
+    /** If the texts differ, their characters get new names, and all marks are rewritten for these. */
     @Override
     public RichStore united(RichStore other, Reissue events) {
         Map<Uniting.Element, Dot> names = new HashMap<>();

@@ -29,14 +29,16 @@ import org.crdt4j.crdt.TextChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Text} whose parts have marks, such as bold, links and comments, that several replicas edit at once (rich text CRDT).
+ * A {@link Text} with marks, such as bold, links and comments, that several replicas can edit concurrently (rich text CRDT).
  *
- * <p>A mark has a name and a value. Marks of different names do not touch each other; where concurrent ones of one name overlap, the latest counts. The ends
- * of a mark stay beside their characters, so what is typed within a part has its marks. What is typed right after it has them too ({@link #mark}, for bold), or
- * not ({@link #markExactly}, for links and comments); what is typed right before it has not. Comments that may overlap need a name each.
+ * <p>A mark has a name and a value. Marks with different names are independent; where marks with the same name overlap, the latest wins.
+ * The ends of a mark are attached to characters, so text typed inside a range gets its marks. Text typed at its end gets a {@link #mark}
+ * (for bold), but not a {@link #markExactly} (for links and comments); text typed at its start gets neither. Comments that may overlap need
+ * a name each.
  *
- * <p>Deltas may come in any order, late, twice and with gaps; a mark shows once both of its ends are here. An edit takes what it takes in a text, and a copy of
- * the references to its leaves; asking for marks O(marks log marks). Not thread-safe.
+ * <p>Deltas may arrive in any order, late, twice and with gaps; a mark takes effect once both of its ends have arrived. An edit costs what
+ * it costs in a text, plus O(leaves + marks). Reading marks, and reporting a change to an observer, take O(marks log marks). Not
+ * thread-safe.
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
@@ -48,9 +50,9 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     private final Recorder recorder = new Recorder();
 
     /**
-     * An empty text.
+     * Creates an empty text.
      *
-     * @param replicaContext its surroundings
+     * @param replicaContext the context of its replica
      */
     public RichText(ReplicaContext replicaContext) {
         this(replicaContext, RichStore.EMPTY);
@@ -61,9 +63,9 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * The type.
+     * Returns the type descriptor.
      *
-     * @return its descriptor
+     * @return the descriptor
      */
     public static CausalType<RichText, RichStore, RichTextChange> type() {
         return TYPE;
@@ -78,45 +80,46 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * The length.
+     * Returns the length.
      *
-     * @return how many UTF-16 units there are
+     * @return the number of UTF-16 units
      */
     public int length() {
         return order().length();
     }
 
     /**
-     * The text without its marks.
+     * Returns the text without its marks.
      *
-     * @return the text now
+     * @return the current text
      */
     public String text() {
         return child().value();
     }
 
-    /** The text in parts that have the same marks. */
+    /** Returns the text as passages with uniform marks. */
     @Override
     public List<Passage> value() {
         return Marking.of(store()).passages(order());
     }
 
     /**
-     * The marks of a character.
+     * Returns the marks of a character.
      *
-     * @param index where, from 0
-     * @return the values by their names
-     * @throws IndexOutOfBoundsException if there is none
+     * @param index the index, from 0
+     * @return the values by name
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Map<String, Object> marksAt(int index) {
         return Map.copyOf(Marking.of(store()).at(Objects.checkIndex(index, length())));
     }
 
     /**
-     * Edits the text, by any methods of {@link Text}.
+     * Edits the text with any methods of {@link Text}. Unlike {@link #insert} and {@link #replace}, this does not adjust marks: new text
+     * may or may not get a mark that ends at an adjacent removed character.
      *
      * @param edits calls mutators of the text
-     * @return one delta of all of them; it says nothing if they do nothing
+     * @return the joined delta, which is empty if nothing changed
      */
     public Causal<RichStore> edit(Consumer<? super Text> edits) {
         RichStore before = store();
@@ -145,11 +148,11 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     /**
      * Inserts text.
      *
-     * @param index before which unit, or the length for the end
-     * @param text what to insert
+     * @param index the position, from 0 to the length
+     * @param text the text to insert
      * @return the delta
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
     public Causal<RichStore> insert(int index, CharSequence text) {
         return typed(live -> live.insert(index, text));
@@ -158,21 +161,21 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     /**
      * Adds text at the end.
      *
-     * @param text what to add
+     * @param text the text to add
      * @return the delta
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public Causal<RichStore> append(CharSequence text) {
         return typed(live -> live.append(text));
     }
 
     /**
-     * Removes a part of the text.
+     * Removes a range of the text.
      *
-     * @param start where it begins
-     * @param end where it ends
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
      * @return the delta
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public Causal<RichStore> delete(int start, int end) {
@@ -220,14 +223,14 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * Marks a part of the text, and what is typed right after it, as is usual for bold.
+     * Marks a range, including text that is later typed at its end, as is usual for bold.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the mark is about
-     * @param value what it says
-     * @return the delta; it says nothing if the part is empty
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the mark, such as "bold"
+     * @param value the value of the mark
+     * @return the delta, which is empty if the range is
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public Causal<RichStore> mark(int start, int end, String name, Object value) {
@@ -235,14 +238,14 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * Marks a part of the text, and not what is typed right after it, as is usual for links and comments.
+     * Marks a range, excluding text that is later typed at its end, as is usual for links and comments.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the mark is about
-     * @param value what it says
-     * @return the delta; it says nothing if the part is empty
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the mark, such as "bold"
+     * @param value the value of the mark
+     * @return the delta, which is empty if the range is
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public Causal<RichStore> markExactly(int start, int end, String name, Object value) {
@@ -250,13 +253,13 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * Takes the marks of a name away from a part of the text, and from what is typed right after it.
+     * Removes the marks with a name from a range, and from text that is later typed at its end.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @param name what the marks are about
-     * @return the delta; it says nothing if the part is empty
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param name the name of the marks
+     * @return the delta, which is empty if the range is
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public Causal<RichStore> unmark(int start, int end, String name) {
@@ -280,7 +283,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         return write(new Mark(name, value, first, last, exactly));
     }
 
-    /* ends the older marks that do not show any more wherever this one does */
+    /* writes a mark, and removes the older ones that it hides completely */
     private Causal<RichStore> write(Mark mark) {
         HybridTimestamp latest = HybridTimestamp.ZERO;
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
@@ -304,7 +307,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         MutableCausalContext context = new MutableCausalContext();
         Map<String, DotFun<Stamped<Mark>>> replaced = new HashMap<>();
         DotMap<String, DotFun<Stamped<Mark>>> marks = before.marks();
-        Owner editor = isObserved() ? new Owner() : owner(); // the report compares them with those before
+        Owner editor = isObserved() ? new Owner() : owner(); // the report needs the old marks unchanged
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : touched.entrySet()) {
             DotFun<Stamped<Mark>> old = before.marks().get(entry.getKey());
             if (old != null) {
@@ -332,7 +335,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         recorder.recordIn(history, edits);
     }
 
-    /** Undoes the latest step of which something is left. Marks that it had replaced are there again; a text that comes back has the marks of its place. */
+    /** Undoes the latest step that still has an effect. Replaced marks are restored, and restored text has its former marks. */
     @Override
     public Causal<RichStore> undo(History history) {
         return inOneDelta(() -> history.undo(this::revert));
@@ -394,15 +397,15 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     /**
-     * Whether all characters that have come have a place. Those wait that were inserted beside others which are still to come.
+     * Returns whether all received characters are placed. A character waits if it was inserted beside one that has not arrived.
      *
-     * @return whether none waits
+     * @return whether no element is waiting
      */
     public boolean isComplete() {
         return child().isComplete();
     }
 
-    /** Whether no character is visible. */
+    /** Returns whether no character is visible. */
     @Override
     public boolean isVacant() {
         return length() == 0;

@@ -5,11 +5,11 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * Elements that stand side by side and have consecutive names. All are visible, or all are removed.
+ * Adjacent elements with consecutive names that are all visible or all removed.
  *
- * @param origin who inserted them
+ * @param origin the replica that inserted them
  * @param first the number of the first
- * @param length how many there are
+ * @param length the number of elements
  * @param removed whether they are removed
  */
 record Run(ReplicaId origin, long first, int length, boolean removed) {

@@ -11,13 +11,13 @@ import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.ReplicaContext;
 
 /**
- * A list that several replicas edit at once (sequence CRDT, replicated list).
+ * A list that several replicas can edit concurrently (sequence CRDT, replicated list).
  *
- * <p>An inserted element stays between the two beside which it was put, whatever others do meanwhile. Concurrent inserts at one place are both there,
- * one after the other, and what was inserted in one go is never mixed with the rest. A removal takes away the elements that its author saw, not equal
- * ones. To replace an element is to remove it and to insert another: two concurrent replacements leave both new ones.
+ * <p>An inserted element stays between its two neighbours, regardless of concurrent changes. Concurrent inserts at one position are all
+ * kept, and are not interleaved. A removal affects the elements that its author saw, not equal ones. Replacing an element removes it and
+ * inserts another, so two concurrent replacements leave both new elements.
  *
- * <p>Deltas may come in any order, late, twice and with gaps: an element waits for the one on which it hangs. It costs what a {@link Text} costs.
+ * <p>Deltas may arrive in any order, late, twice and with gaps: an element waits for its parent. The costs are those of a {@link Text}.
  * Elements must be immutable. Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
@@ -34,9 +34,9 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
             new DeltaFormat(Content.VALUES));
 
     /**
-     * An empty list.
+     * Creates an empty list.
      *
-     * @param replicaContext its surroundings
+     * @param replicaContext the context of its replica
      */
     public Sequence(ReplicaContext replicaContext) {
         this(replicaContext, TYPE.bottomStore());
@@ -47,10 +47,10 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
     }
 
     /**
-     * The type.
+     * Returns the type descriptor.
      *
      * @param <E> the elements
-     * @return its descriptor
+     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<Sequence<E>, SequenceStore, ListChange<E>> type() {
@@ -68,13 +68,13 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
         return Sequence.<E>elements(order().units(index, index + 1)).get(0);
     }
 
-    /** The elements now. Takes O(size). */
+    /** Returns the current elements. Takes O(size). */
     @Override
     public List<E> value() {
         return elements(order().units(0, size()));
     }
 
-    /* only elements come into these arrays */
+    /* these arrays contain only elements */
     @SuppressWarnings("unchecked")
     private static <E> List<E> elements(Object units) {
         return (List<E>) List.of((Object[]) units);
@@ -112,12 +112,12 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
     }
 
     /**
-     * Removes several elements.
+     * Removes a range of elements.
      *
-     * @param start where they begin
-     * @param end where they end
-     * @return the delta; it says nothing if there are none
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @return the delta, which is empty if there are no elements
+     * @throws IndexOutOfBoundsException if the range is invalid
      */
     public Causal<SequenceStore> removeRange(int start, int end) {
         Objects.checkFromToIndex(start, end, size());

@@ -13,15 +13,15 @@ import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How texts and lists are written: the elements by their names, each stretch as long as it can be, then what they are. So deltas and states are
- * written the same way, equal ones have equal bytes, and there is no order that could be false.
+ * The format of the store of texts and lists: maximal stretches ascending by name, then their units. Deltas and states have the same form,
+ * equal ones have equal bytes, and there is no order to validate.
  */
 final class SequenceFormat implements WireFormat<SequenceStore> {
 
-    /* For each replica, how many stretches are its own. Then in columns, which compress better than rows: the gap before each stretch; its length with
-     * how it hangs on its parent; the parents that have to be said, those of the same replica by the distance. */
+    /* The stretches are written in columns, which compress better than rows: for each replica, the gap before each stretch with its kind
+     * of parent; the lengths; the explicit parents, those of the same replica as a distance. */
 
-    /* How the first element of a stretch hangs on its parent; whether it is removed is added. */
+    /* The kinds of parent of the first element of a stretch. 1 is added if it is removed. */
     private static final int PREVIOUS = 0;
     private static final int START = 2;
     private static final int RIGHT = 4;
@@ -112,7 +112,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         return units;
     }
 
-    /** What has been read of a stretch. */
+    /** The fields of a stretch that have been read so far. */
     private static final class Head {
         private final ReplicaId origin;
         private final long gap;
@@ -200,7 +200,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
     }
 
     static CorruptDataException beyondBounds() {
-        return WireInput.corrupt("elements with numbers beyond all bounds");
+        return WireInput.corrupt("elements with numbers out of range");
     }
 
     private static @Nullable Dot readParent(int kind, ReplicaId origin, long first, WireInput in) {
@@ -212,7 +212,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         }
         long distance = kind == PREVIOUS ? 1 : in.readPositive();
         if (distance >= first) {
-            throw WireInput.corrupt("an element that hangs on one before the first");
+            throw WireInput.corrupt("a parent with a number below 1");
         }
         return new Dot(origin, first - distance);
     }

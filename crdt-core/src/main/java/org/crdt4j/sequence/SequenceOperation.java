@@ -12,49 +12,50 @@ import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on a text or a list, as {@code org.crdt4j.op.OpText} and {@code OpSequence} make and send it.
+ * An operation on a text or a list, as created by {@code org.crdt4j.op.OpText} and {@code OpSequence}.
  *
- * <p>It does not name the elements that it inserts: operations of one replica take effect in their order everywhere, so all replicas count the same.
+ * <p>It does not contain the names of the elements that it inserts: the operations of one replica are applied in order, so all replicas
+ * compute the same names.
  */
 public sealed interface SequenceOperation {
 
-    /* Elements are counted apart from operations, or a stable operation would not tell which elements are stable. Their author has the identity of the
-     * replica in a life that it will not reach: so two authors stand in the order in which their replicas do. */
+    /* Elements are numbered separately from operations, so that a stable operation determines which elements are stable. Their author is
+     * an incarnation of the replica that it never reaches, so authors have the same order as their replicas. */
 
-    /** What is added to the incarnation of a replica for the names of its elements. */
+    /** The offset that is added to the incarnation of a replica in the names of its elements. */
     int APART = 1 << 30;
 
-    /** On which side of which neighbour something is inserted. */
+    /** The neighbour to which an insert is attached. */
     enum Side {
-        /** It stays after the element before it. */
+        /** The element before it. */
         AFTER,
-        /** It stays before the element after it. */
+        /** The element after it. */
         BEFORE,
-        /** It stays before the element after it if that is by the same replica and it would stand next to it, else after the one before it. */
+        /** The element after it, if that has the same author and the insert would be adjacent to it; otherwise the element before it. */
         BEFORE_OWN
     }
 
     /**
-     * What the operation does.
+     * Returns the effect of this operation.
      *
-     * @param dot its own name
-     * @param inserted how many elements its replica has inserted before
-     * @return the delta whose join is the effect
+     * @param dot the dot of this operation
+     * @param inserted the number of elements that its replica inserted before
+     * @return the delta to join
      */
     Causal<SequenceStore> delta(Dot dot, long inserted);
 
     /**
-     * Whose elements are those of a replica.
+     * Returns the author of the elements that a replica inserts.
      *
      * @param replica the replica
-     * @return the identity under which its elements are counted
+     * @return the identity under which its elements are numbered
      */
     static ReplicaId author(ReplicaId replica) {
         return new ReplicaId(replica.id(), replica.incarnation() | APART);
     }
 
     /**
-     * The events in a context, without the elements that are counted apart.
+     * Returns the events of a context, without the separately numbered elements.
      *
      * @param context the context
      * @return the events of replicas
@@ -79,12 +80,12 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to insert text.
      *
-     * @param text where
-     * @param index before which unit, or the length for the end
-     * @param inserted what to insert
+     * @param text the text
+     * @param index the position, from 0 to the length
+     * @param inserted the content to insert
      * @return the operation
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair, or the inserted text has half of one
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair, or if the inserted text contains half of one
      */
     static SequenceOperation insert(Text text, int index, CharSequence inserted) {
         text.checkPlace(index);
@@ -94,11 +95,11 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to insert elements.
      *
-     * @param list where
-     * @param index before which one, or the size for the end
-     * @param inserted what to insert
+     * @param list the list
+     * @param index the position, from 0 to the size
+     * @param inserted the content to insert
      * @return the operation
-     * @throws IndexOutOfBoundsException if there is no such place
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     static SequenceOperation insert(Sequence<?> list, int index, List<?> inserted) {
         list.checkPlace(index);
@@ -106,13 +107,13 @@ public sealed interface SequenceOperation {
     }
 
     /**
-     * Prepares to remove a part of a text.
+     * Prepares to remove a range of a text.
      *
-     * @param text from where
-     * @param start where the part begins
-     * @param end where it ends
+     * @param text the text
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
      * @return the operation
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     static SequenceOperation remove(Text text, int start, int end) {
@@ -121,13 +122,13 @@ public sealed interface SequenceOperation {
     }
 
     /**
-     * Prepares to remove a part of a list.
+     * Prepares to remove a range of a list.
      *
-     * @param list from where
-     * @param start where the part begins
-     * @param end where it ends
+     * @param list the list
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
      * @return the operation
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @throws IndexOutOfBoundsException if the range is invalid
      */
     static SequenceOperation remove(Sequence<?> list, int start, int end) {
         Objects.checkFromToIndex(start, end, list.size());
@@ -135,7 +136,7 @@ public sealed interface SequenceOperation {
     }
 
     /**
-     * How operations on texts are written.
+     * Returns the format of operations on texts.
      *
      * @return the format
      */
@@ -144,7 +145,7 @@ public sealed interface SequenceOperation {
     }
 
     /**
-     * How operations on lists are written.
+     * Returns the format of operations on lists.
      *
      * @return the format
      */
@@ -156,10 +157,10 @@ public sealed interface SequenceOperation {
      * Inserts elements.
      *
      * @param inserted a string, or a list of elements
-     * @param side on which side of which neighbour they stay
+     * @param side the neighbour to which they are attached
      * @param before the element before them, null for the start
      * @param after the element after them, null if the side does not need it
-     * @param nearest what stays before that already and was inserted by the same replica, null if nothing was
+     * @param nearest the nearest left child of {@code after} if it has the same author, otherwise null
      */
     record Insert(
             Object inserted,
@@ -169,13 +170,13 @@ public sealed interface SequenceOperation {
             @Nullable Dot nearest) implements SequenceOperation {
 
         /**
-         * Checks that nothing is missing.
+         * Refuses null where a value is required.
          *
          * @param inserted a string, or a list of elements
-         * @param side on which side of which neighbour they stay
+         * @param side the neighbour to which they are attached
          * @param before the element before them, null for the start
          * @param after the element after them, null if the side does not need it
-         * @param nearest what stays before that already and was inserted by the same replica, null if nothing was
+         * @param nearest the nearest left child of {@code after} if it has the same author, otherwise null
          */
         public Insert {
             Objects.requireNonNull(inserted, "inserted");
@@ -237,7 +238,7 @@ public sealed interface SequenceOperation {
     record Remove(CausalContext names) implements SequenceOperation {
 
         /**
-         * Checks that nothing is missing.
+         * Refuses null where a value is required.
          *
          * @param names the names of the elements
          */
@@ -255,23 +256,24 @@ public sealed interface SequenceOperation {
 
         @Override
         public Causal<SequenceStore> delta(Dot dot, long inserted) {
-            /* what is removed has no content, so both kinds are alike */
+            /* a removal has no content, so it is the same for texts and lists */
             Elements removed = Elements.ofRemoved(Content.TEXT, names);
             return new Causal<>(SequenceStore.of(removed, Content.TEXT, true), CausalContext.of(dot));
         }
     }
 
     /**
-     * Removes everything that was seen, also what is left of removed elements. What is inserted concurrently stays, at the beginning.
+     * Removes everything that the source had seen, including the entries of removed elements. Concurrent inserts are kept, at the
+     * beginning.
      *
-     * @param observed everything that the source had seen, which all receivers have seen too when this is delivered
+     * @param observed the context of the source, which causal delivery guarantees at each receiver
      */
     record Clear(CausalContext observed) implements SequenceOperation {
 
         /**
-         * Checks that nothing is missing.
+         * Refuses null where a value is required.
          *
-         * @param observed everything that the source had seen, which all receivers have seen too when this is delivered
+         * @param observed the context of the source, which causal delivery guarantees at each receiver
          */
         public Clear {
             Objects.requireNonNull(observed, "observed");

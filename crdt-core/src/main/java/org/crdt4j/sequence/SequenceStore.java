@@ -17,26 +17,27 @@ import org.crdt4j.causality.SmallCover;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dot store of texts and lists: the name of each element is a dot. Immutable, but for its owner's right to edit it in place.
+ * The dot store of texts and lists, in which the name of each element is a dot. Immutable, except that its owner may edit it in place.
  *
- * <p>Join: an element that both have stays, and is removed if either side says so; one that a side has and the other has not seen stays; one that
- * the other has seen and no longer has is forgotten. A <b>partial</b> store, as that of an insert or a removal is, leaves alone what it does not
- * list. A removed element keeps its place, for others may hang on it, but not what it was.
+ * <p>The join keeps an element that both sides have, as removed if either side has removed it. An element that only one side has is kept if
+ * the other has not seen it, and is otherwise forgotten. A <b>partial</b> store, such as that of an insert or a removal, does not affect
+ * elements that it does not list. A removed element loses its value but keeps its position, since it may have children.
  */
 public final class SequenceStore implements DotStore<SequenceStore> {
 
-    /* Without an order, `elements` has everything; that is the form of deltas, and of what was just decoded or joined. With one, `elements` has what
-     * waits for its parent, and the removals of what has not come. The order is made on demand. */
+    /* Without an order, `elements` holds everything: this is the form of deltas, and of stores that were just decoded or joined. With an
+     * order, it holds the elements that wait for their parent, and the removals of elements that have not arrived. The order is built on
+     * demand. */
 
     private final Content content;
 
-    /* what a delta says that makes one change; its elements are put together when they are asked for, which threads may do at once */
+    /* the content of a delta with a single change; `elements` is built from it on demand, possibly by several threads at once */
     private final @Nullable SmallCover change;
     private @Nullable Elements elements;
 
     private final Body body;
 
-    /** What only states need, and deltas of many changes: so a delta of one takes little room. */
+    /** The fields that only states and larger deltas need. Keeping them separate makes the delta of a single change small. */
     private static final class Body {
 
         private final @Nullable Order order;
@@ -45,7 +46,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         private volatile @Nullable SequenceStore arranged;
         private @Nullable Absorbing absorbing;
 
-        /* a hint for the next compaction, which stays right whatever is changed */
+        /* a hint for the next compaction, which remains valid after any change */
         private @Nullable Settling settling;
 
         Body(@Nullable Order order, boolean partial, @Nullable Owner owner) {
@@ -55,10 +56,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         }
     }
 
-    /* that of all deltas of one change: never changed */
+    /* shared by all deltas with a single change, and never modified */
     private static final Body OF_ONE_CHANGE = new Body(null, true, null);
 
-    /** What was removed when so much had been seen: once all replicas have seen that too, nothing can be inserted beside it any more. */
+    /** The elements that were removed at a version. Once that version is stable, no further insert can have one of them as its parent. */
     private record Settling(CausalContext seen, CausalContext removed) {}
 
     private SequenceStore(
@@ -83,12 +84,12 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return new SequenceStore(content, elements, null, partial, null);
     }
 
-    /** What an insert says. */
+    /** Returns the store of an insert. */
     static SequenceStore of(Content content, Span inserted) {
         return new SequenceStore(content, inserted);
     }
 
-    /** What the removal of elements with consecutive names says. */
+    /** Returns the store of a removal of elements with consecutive names. */
     static SequenceStore of(Content content, Removal removal) {
         return new SequenceStore(content, removal);
     }
@@ -113,17 +114,17 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return content;
     }
 
-    /** Whether elements that are not listed here stay where they are. */
+    /** Returns whether a join leaves the elements unchanged that are not listed here. */
     boolean isPartial() {
         return body.partial;
     }
 
-    /** Everything that is here, not to be changed. */
+    /** Returns all elements. The result must not be modified. */
     Elements all() {
         return body.order == null ? elements() : Listing.of(body.order, elements());
     }
 
-    /** The insert, if this is the delta of one. */
+    /** Returns the span of a single insert, or null for any other store. */
     @Nullable
     Span inserted() {
         if (change != null) {
@@ -132,7 +133,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return body.partial && body.order == null ? elements().only() : null;
     }
 
-    /** This store with an order. */
+    /** Returns this store with an order. */
     private SequenceStore arranged() {
         if (body.order != null) {
             return this;
@@ -152,28 +153,28 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return known;
     }
 
-    /** The elements in their order, for reading at once. */
+    /** Returns the order, which is valid until the next edit. */
     Order order() {
         SequenceStore ordered = arranged();
         return ordered.body.order == null ? new Order(content) : ordered.body.order;
     }
 
-    /** What has no place yet. */
+    /** Returns the elements that are not placed yet. */
     Elements waiting() {
         return arranged().elements();
     }
 
-    /** Whether an editor may change this store in place. */
+    /** Returns whether an editor may change this store in place. */
     boolean isEditable(Owner editor) {
         return body.order != null && body.owner == editor;
     }
 
-    /** Whether something is here that has no place yet. */
+    /** Returns whether any element or removal is waiting. */
     boolean hasWaiting() {
         return !waiting().isEmpty();
     }
 
-    /** This store with an order that an editor may change. */
+    /** Returns this store, or a copy, with an order that an editor may change. */
     SequenceStore editable(@Nullable Owner editor) {
         return body.order != null && editor != null && body.owner == editor
                 ? this
@@ -181,11 +182,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     }
 
     /**
-     * This store without elements on which nothing hangs and whose removal all replicas have seen.
+     * Returns this store without the elements that have no remaining descendants and whose removal is stable.
      *
-     * @param seen what was seen here
-     * @param stable what all replicas have seen
-     * @param needed elements that have to stay
+     * @param seen the context of this replica
+     * @param stable the events that all replicas have seen
+     * @param needed elements that must be kept
      */
     SequenceStore compacted(CausalContext seen, CausalContext stable, CausalContext needed) {
         Settling before = body.settling;
@@ -295,7 +296,9 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return known;
     }
 
-    /** Joins a delta of one change in place, if this store can be edited and what has to be done is certain; else nothing changes. */
+    /**
+     * Joins a delta with a single change in place, if this store is editable and the change needs no waiting; otherwise changes nothing.
+     */
     boolean take(SequenceStore delta, DotCover seen, Owner editor) {
         if (body.order == null || body.owner != editor) {
             return false;
@@ -322,7 +325,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return body.partial ? this : of(all(), content, true);
     }
 
-    /** The removals of what has not come yet: it stays removed when it comes. */
+    /** Returns the removals of elements that have not arrived, so that these are removed when they do. */
     @Override
     public SequenceStore removed() {
         return of(Elements.ofRemoved(content, elements().removedElsewhere()), content, false);
@@ -333,22 +336,22 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return bottom();
     }
 
-    /** What the delta removes. */
+    /** Returns the removals of this delta. */
     @Override
     public SequenceStore withdrawn() {
         return removed();
     }
 
     /**
-     * The whole text once more, if both show something else: what both have, and beside it what only one has. Others may hang on any part of it, so no
-     * part could be replaced alone.
+     * If the visible elements of both stores differ, returns their union as new elements. Any element may be a parent, so the whole
+     * sequence has to be replaced.
      */
     @Override
     public SequenceStore united(SequenceStore other, Reissue events) {
         return united(other, events, (old, renamed) -> {});
     }
 
-    /** The same, and tells the new names of the elements. */
+    /** Does the same, and reports the new name of each element. */
     SequenceStore united(SequenceStore other, Reissue events, BiConsumer<Uniting.Element, Dot> names) {
         List<Uniting.Element> elements = Uniting.of(this, other, events);
         if (elements.isEmpty()) {
@@ -367,7 +370,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return of(new Elements(content, again, CausalContext.empty()), content, false);
     }
 
-    /** Equal if the elements are; whether both are partial does not count. */
+    /** Compares the elements, regardless of whether the stores are partial. */
     @Override
     public boolean equals(@Nullable Object object) {
         if (!(object instanceof SequenceStore other)) {

@@ -4,14 +4,14 @@ package org.crdt4j.sequence;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * Which of two children on one side of an element stands next to it. That is what its own author wrote, so that two paragraphs that are begun at one
- * place do not tear each other as they grow; else the greater name, which is what was written last at one replica.
+ * Orders the children on one side of an element. Those by the author of the parent are nearest to it, so two paragraphs that were started
+ * at one position do not interleave as they grow. Otherwise the greater name is nearer, which for one replica is the later element.
  */
 final class Siblings {
 
     private Siblings() {}
 
-    /** Negative if the first stands nearer to the parent than the other; 0 only for the same element. */
+    /** Returns a negative number if the first element is nearer to the parent than the other, and 0 only for the same element. */
     static int compare(long name, long other, long parent, Authors authors) {
         ReplicaId origin = authors.origin(name);
         ReplicaId otherOrigin = authors.origin(other);

@@ -9,15 +9,15 @@ import org.crdt4j.causality.SmallCover;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elements with consecutive names, as a delta speaks of them: without a place, but with what the first hangs on. Each further one is the
- * right child of the one before it.
+ * Elements with consecutive names, as they appear in a delta: with the parent of the first, but without a place. Each further element is
+ * the right child of the previous one.
  *
- * @param origin who inserted them
+ * @param origin the replica that inserted them
  * @param first the number of the first
- * @param length how many there are
- * @param parent what the first hangs on, null for the start
+ * @param length the number of elements
+ * @param parent the parent of the first, null for the start
  * @param left whether it is a left child
- * @param units an array of what they are, null if they are removed
+ * @param units their units, null if they are removed
  */
 record Span(
         ReplicaId origin,
@@ -27,10 +27,10 @@ record Span(
         boolean left,
         @Nullable Object units) implements Comparable<Span>, SmallCover {
 
-    /** Stands for the element with the number before the first, on which most spans hang. */
+    /** A placeholder for the most common parent: the element whose number precedes the first. */
     static final Dot PREVIOUS = new Dot(ReplicaId.of(0), Long.MAX_VALUE);
 
-    /** By their names. */
+    /** Compares by name. */
     @Override
     public int compareTo(Span other) {
         int order = origin.compareTo(other.origin);
@@ -42,7 +42,7 @@ record Span(
         return parent == PREVIOUS ? new Dot(origin, first - 1) : parent;
     }
 
-    /** Whether the first hangs right below the element with the number before its own. */
+    /** Returns whether the first element is the right child of the element with the preceding number. */
     boolean goesOn() {
         return parent == PREVIOUS
                 || (!left
@@ -71,7 +71,7 @@ record Span(
         return next.first == first + length && next.goesOn() && next.origin.equals(origin);
     }
 
-    /** The elements from one number to another. */
+    /** Returns the elements in a range of numbers. */
     Span part(long low, long high, Content content) {
         if (low == first && high == last()) {
             return this;

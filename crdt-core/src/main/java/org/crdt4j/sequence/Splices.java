@@ -4,12 +4,13 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds out what was inserted and removed between two orders of one sequence. Leaves that both share take no time. */
+/** Computes the inserts and removals between two orders of one sequence. Shared leaves at both ends are skipped. */
 final class Splices {
 
-    /* Elements keep their order, so one pass is enough. Only those whose parent was forgotten move; then all that is left counts as replaced. */
+    /* Elements keep their relative order, so one pass is enough. Only an element whose parent was forgotten moves; then the rest counts
+     * as replaced. */
 
-    /** Elements that take the place of others. */
+    /** The replacement of a range by new elements. */
     record Splice(int index, int removed, Object inserted) {}
 
     private final Order before;
@@ -88,7 +89,7 @@ final class Splices {
         }
     }
 
-    /** Goes over the visible elements of some leaves. */
+    /** Iterates over the visible elements of a range of leaves. */
     private static final class Walk {
 
         private final Order order;
@@ -146,7 +147,7 @@ final class Splices {
             return place != null && !other.run(place).removed();
         }
 
-        /** How many elements from here on are removed in another order, or are all absent. */
+        /** Returns how many of the next elements are all removed, or all absent, in another order. */
         int alike(Order other) {
             long next = run().first() + offset;
             Place place = other.find(run().origin(), next);

@@ -9,43 +9,43 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
-/** What was changed in one go, so that it can be taken back. */
+/** The changes that are undone together. */
 final class Step {
 
-    /* What was removed comes back as new elements. All steps then speak of these: see rename. */
+    /* Undoing a removal inserts new elements. All steps must then refer to these: see rename. */
 
     private final List<Change> changes = new ArrayList<>(1);
 
-    /** A change of any kind of object. Which kinds of changes there are, the object knows that takes them back. */
+    /** A recorded change. The object that made it knows how to revert it. */
     interface Change {
 
-        /** The change after something was inserted again that it speaks of. */
+        /** Returns this change with the new names of elements that were inserted again. */
         default Change renamed(Names.Renaming renaming) {
             return this;
         }
     }
 
-    /** How an object takes its changes back. */
+    /** Reverts the changes of an object. */
     interface Reverter {
 
         /**
-         * Takes a change back.
+         * Reverts a change.
          *
          * @param change the change
-         * @param reverse takes note of what is done for it
-         * @return the new names of what was inserted again, null if nothing was
+         * @param reverse records the changes that revert it
+         * @return the new names of elements that were inserted again, or null
          */
         Names.@Nullable Renaming revert(Change change, Step reverse);
     }
 
-    /** An insert into a text or a list, or a removal. */
+    /** An insert or a removal in a text or a list. */
     sealed interface Spliced extends Change {
 
         Names.@Nullable Renaming revert(OrderedCrdt<?> sequence, Step reverse);
     }
 
     static IllegalArgumentException foreign() {
-        return new IllegalArgumentException("this history belongs to another kind of object: take one for each object");
+        return new IllegalArgumentException("this history belongs to another kind of object: use a separate history for each object");
     }
 
     void add(Change change) {
@@ -88,7 +88,7 @@ final class Step {
         changes.replaceAll(change -> change.renamed(renaming));
     }
 
-    /** Takes note of elements that were just inserted. */
+    /** Records elements that were just inserted. */
     void inserted(Order order, int index, ReplicaId origin, long first, Object units) {
         Dot previous = index == 0 ? null : Cursors.nameAt(order, index - 1);
         int length = Content.length(units);
@@ -97,13 +97,13 @@ final class Step {
         changes.add(new Inserted(previous, Names.of(origin, first, length), goesOn, endsWord));
     }
 
-    /** Takes note of elements that are about to be removed. */
+    /** Records elements that are about to be removed. */
     void removing(Order order, int from, int to) {
         Cursor place = Cursors.around(order, from, to, false);
         changes.add(new Removed(place, Names.in(order, from, to), order.units(from, to)));
     }
 
-    /** Makes the next step a part of this one, if it only goes on typing or deleting, and says whether it does. */
+    /** Merges the next step into this one if it continues typing or deleting, and returns whether it did. */
     boolean takes(Step next) {
         if (!isSingleEdit() || !next.isSingleEdit()) {
             return false;
@@ -145,7 +145,7 @@ final class Step {
             return null;
         }
 
-        /* where the elements stand that are still visible, as parts that are as long as they can be */
+        /* adds the maximal ranges of indexes at which these elements are still visible */
         private static void addVisible(Order order, Names.Range range, TreeMap<Integer, Integer> parts) {
             for (long low = range.first(); low <= range.last(); ) {
                 Place place = order.find(range.origin(), low);
@@ -198,7 +198,7 @@ final class Step {
             Place first =
                     sequence.order().find(names.first().replica(), names.first().counter());
             if (first != null && !sequence.order().run(first).removed()) {
-                return null; // the removal did not take place: whatever it was a part of has failed
+                return null; // the removal was rolled back
             }
             sequence.insertUnits(sequence.indexOf(place), units);
             Names inserted = ((Inserted) reverse.changes.get(reverse.changes.size() - 1)).names;

@@ -61,7 +61,7 @@ final class Stretch {
         return equals(other) && content.isSame(units(content), other.units(content));
     }
 
-    /** Equal if the names, the parent and the side are, and whether they are removed. */
+    /** Compares names, parent, side and removal, but not the units. */
     @Override
     public boolean equals(@Nullable Object object) {
         return object instanceof Stretch other

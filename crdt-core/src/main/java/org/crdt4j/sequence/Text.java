@@ -9,19 +9,19 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
 
 /**
- * A text that several replicas edit at once (sequence CRDT, replicated string).
+ * A text that several replicas can edit concurrently (sequence CRDT, replicated string).
  *
- * <p>An inserted character stays between the two beside which it was typed, whatever others do meanwhile. Concurrent inserts at one place are both
- * there, one after the other: neither words nor paragraphs are mixed, also where they were typed backwards. A removal takes away the characters
- * that its author saw; what is typed between them concurrently stays. A {@link #removeAll removal of the whole text} also leaves what is typed
- * concurrently, at the beginning.
+ * <p>An inserted character stays between its two neighbours, regardless of concurrent changes. Concurrent inserts at one position are all
+ * kept: words and paragraphs are not interleaved, even if they were typed backwards. A removal affects the characters that its author saw,
+ * so text typed between them concurrently is kept. After a {@link #removeAll removal of the whole text}, concurrent inserts are at the
+ * beginning.
  *
- * <p>Indexes count UTF-16 units, as those of {@link String} do. No surrogate pair is ever torn: an index within one, and text with half a pair, are
- * refused.
+ * <p>Indexes count UTF-16 units, as in {@link String}. A surrogate pair is never split: an index within a pair, and text with half a pair,
+ * are refused.
  *
- * <p>Deltas may come in any order, late, twice and with gaps: a character waits for the one on which it hangs. An insert or a removal takes O(1)
- * beside the last one, else O(size / 1,000); joining a whole state O(n log n), for n stretches that were typed or removed in one go. Of a removed
- * character its name stays until a {@linkplain #compact compaction} finds it unused. Not thread-safe.
+ * <p>Deltas may arrive in any order, late, twice and with gaps: a character waits for its parent. An edit takes O(1) next to the previous
+ * one, and otherwise O(size / 1,000). Joining a state takes O(n log n), for n stretches that were each typed or removed at once. The name
+ * of a removed character is kept until a {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
@@ -35,9 +35,9 @@ public final class Text extends OrderedCrdt<TextChange> {
             new DeltaFormat(Content.TEXT));
 
     /**
-     * An empty text.
+     * Creates an empty text.
      *
-     * @param replicaContext its surroundings
+     * @param replicaContext the context of its replica
      */
     public Text(ReplicaContext replicaContext) {
         this(replicaContext, TYPE.bottomStore());
@@ -48,29 +48,29 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * The type.
+     * Returns the type descriptor.
      *
-     * @return its descriptor
+     * @return the descriptor
      */
     public static CausalType<Text, SequenceStore, TextChange> type() {
         return TYPE;
     }
 
     /**
-     * The length.
+     * Returns the length.
      *
-     * @return how many UTF-16 units there are
+     * @return the number of UTF-16 units
      */
     public int length() {
         return order().length();
     }
 
     /**
-     * A UTF-16 unit.
+     * Returns the UTF-16 unit at an index.
      *
-     * @param index where, from 0
-     * @return the unit there
-     * @throws IndexOutOfBoundsException if there is none
+     * @param index the index, from 0
+     * @return the unit
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public char charAt(int index) {
         Objects.checkIndex(index, length());
@@ -78,19 +78,19 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * A part of the text.
+     * Returns a range of the text.
      *
-     * @param start where it begins
-     * @param end where it ends
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
      * @return the units from {@code start} up to, and not including, {@code end}
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @throws IndexOutOfBoundsException if the range is invalid
      */
     public String substring(int start, int end) {
         Objects.checkFromToIndex(start, end, length());
         return new String((char[]) order().units(start, end));
     }
 
-    /** The text now. Takes O(length). */
+    /** Returns the current text. Takes O(length). */
     @Override
     public String value() {
         return substring(0, length());
@@ -99,11 +99,11 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Inserts text.
      *
-     * @param index before which unit, or the length for the end
-     * @param text what to insert
-     * @return the delta; it says nothing if there is nothing to insert
-     * @throws IndexOutOfBoundsException if there is no such place
-     * @throws IllegalArgumentException if the place is within a surrogate pair, or the text has half of one
+     * @param index the position, from 0 to the length
+     * @param text the text to insert
+     * @return the delta, which is empty if the text is
+     * @throws IndexOutOfBoundsException if the index is out of range
+     * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
     public Causal<SequenceStore> insert(int index, CharSequence text) {
         checkPlace(index);
@@ -113,21 +113,21 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Adds text at the end.
      *
-     * @param text what to add
-     * @return the delta; it says nothing if there is nothing to add
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @param text the text to add
+     * @return the delta, which is empty if the text is
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public Causal<SequenceStore> append(CharSequence text) {
         return insert(length(), text);
     }
 
     /**
-     * Removes a part of the text.
+     * Removes a range of the text.
      *
-     * @param start where it begins
-     * @param end where it ends
-     * @return the delta; it says nothing if the part is empty
-     * @throws IndexOutOfBoundsException if there is no such part
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @return the delta, which is empty if the range is
+     * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
     public Causal<SequenceStore> delete(int start, int end) {
@@ -136,14 +136,14 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * Puts text in place of a part.
+     * Replaces a range of the text.
      *
-     * @param start where the part begins
-     * @param end where it ends
-     * @param text what comes in its place
+     * @param start the start of the range
+     * @param end the end of the range, exclusive
+     * @param text the replacement
      * @return the delta of both changes
-     * @throws IndexOutOfBoundsException if there is no such part
-     * @throws IllegalArgumentException if one end is within a surrogate pair, or the text has half of one
+     * @throws IndexOutOfBoundsException if the range is invalid
+     * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
      */
     public Causal<SequenceStore> replace(int start, int end, CharSequence text) {
         checkPart(start, end);
@@ -155,12 +155,13 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * Does to this text what was changed in a copy of it, as a form gives it back. What others have changed since the copy was made stays.
+     * Applies the changes that were made in a copy of this text, for instance in a form. Changes that others have made since are kept. The
+     * copies are compared word by word. Applying the same pair twice inserts its new text twice.
      *
-     * @param before the copy as it was
-     * @param after the copy as it is now
-     * @return the delta of all changes; it says nothing if there is none
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @param before the original copy
+     * @param after the changed copy
+     * @return the delta, which is empty if nothing differs
+     * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public Causal<SequenceStore> edit(String before, String after) {
         wellFormed(after);
@@ -179,10 +180,11 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * What leads from one text to another: for an editor that shows an old copy, so that only what differs is replaced and its caret keeps its place.
+     * Returns the splices that turn one string into another. An editor can apply them to its old copy without losing the position of its
+     * caret.
      *
-     * @param before the one
-     * @param after the other
+     * @param before the old string
+     * @param after the new string
      * @return the changes
      */
     public static TextChange difference(String before, String after) {
@@ -193,12 +195,12 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * A {@link #cursor(int) cursor} at a place in a copy of the text, as a form shows it. Others may have changed the text since the copy was made.
+     * Returns a {@link #cursor(int) cursor} for an index in a copy of the text, which others may have changed since.
      *
      * @param copy the copy
-     * @param index before which of its units, or its length for the end
+     * @param index the position in the copy, from 0 to its length
      * @return the cursor
-     * @throws IndexOutOfBoundsException if there is no such place in the copy
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Cursor cursor(String copy, int index) {
         Cursors.checkPlace(index, copy.length());
@@ -207,9 +209,9 @@ public final class Text extends OrderedCrdt<TextChange> {
     }
 
     /**
-     * Removes all characters that are visible here.
+     * Removes all characters that this replica has seen.
      *
-     * @return the delta; it says nothing if there is none
+     * @return the delta, which is empty if there is nothing to remove
      */
     public Causal<SequenceStore> clear() {
         return removeUnits(0, length());
@@ -222,7 +224,7 @@ public final class Text extends OrderedCrdt<TextChange> {
         checkWhole(order, end);
     }
 
-    /* no edit ends within a pair */
+    /* an edit never ends within a pair, so that index needs no check */
     private static boolean isWithinPair(Order order, int index) {
         return index > 0
                 && index < order.length()

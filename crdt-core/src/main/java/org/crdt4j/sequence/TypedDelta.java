@@ -7,7 +7,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 
-/** The delta of an insert that goes on from the element with the number before, as nearly all do while someone types. */
+/** The delta of an insert that continues the element with the preceding number, as most keystrokes do. */
 final class TypedDelta extends Causal<SequenceStore> {
 
     private final Content content;
@@ -32,7 +32,7 @@ final class TypedDelta extends Causal<SequenceStore> {
         return target instanceof OrderedCrdt<?> sequence && sequence.take(this);
     }
 
-    /** Joins it into a store that may be edited, if it goes on from what was inserted there last; else nothing changes. */
+    /** Joins this into an editable store if it continues the last insert there; otherwise changes nothing. */
     boolean joinInto(SequenceStore store, DotCover received, MutableCausalContext seen) {
         long last = first + Content.length(units) - 1;
         if (received == DotCover.NONE

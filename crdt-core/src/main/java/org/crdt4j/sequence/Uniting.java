@@ -9,7 +9,7 @@ import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Reissue;
 
-/** Puts two sequences together that should show the same and do not. */
+/** Merges two sequences that should be equal but differ. */
 final class Uniting {
 
     /* If an identity was used twice, one name may stand for two things. */
@@ -18,12 +18,12 @@ final class Uniting {
     private Uniting() {}
 
     /**
-     * What both show, with what only one of them shows in its place.
+     * Returns the visible elements of both stores in one order.
      *
-     * @param one the one
-     * @param other the other
-     * @param events takes note of all that is replaced
-     * @return the elements; none, and nothing noted, if both show the same
+     * @param one the first store
+     * @param other the second store
+     * @param events records the replaced events
+     * @return the elements; none, and nothing is recorded, if both have the same visible elements
      */
     static List<Element> of(SequenceStore one, SequenceStore other, Reissue events) {
         List<Element> mine = elements(one.order());
@@ -48,7 +48,7 @@ final class Uniting {
         return united;
     }
 
-    /** A visible element. */
+    /** Returns the visible element at an index. */
     static Element elementAt(Order order, int index) {
         return new Element(Cursors.nameAt(order, index), Array.get(order.units(index, index + 1), 0));
     }

@@ -3,7 +3,7 @@ package org.crdt4j.sequence;
 
 import java.util.Arrays;
 
-/** Where each element of an {@link Order} is: in which leaf, and where that leaf stands. */
+/** Maps each element of an {@link Order} to the position of its leaf. */
 final class Whereabouts {
 
     private final NameIndex names = new NameIndex();
@@ -22,7 +22,7 @@ final class Whereabouts {
             places[ids[at]] = at;
             count += leaves.get(at).size();
         }
-        /* in ascending order, each name is put at the end */
+        /* names are added in ascending order, so each is appended */
         long[] firsts = new long[count];
         long[] rows = new long[count];
         int row = 0;
@@ -43,7 +43,7 @@ final class Whereabouts {
         }
     }
 
-    /** Which leaf has an element if any has, -1 if none has. */
+    /** Returns the position of the only leaf that may contain an element, or -1. */
     int leafOf(long name) {
         int leaf = names.find(name);
         if (leaf < 0) {
