@@ -13,7 +13,13 @@ final class ClientItems {
 
     final long id;
     private @Nullable Item[] items = new Item[4];
+
+    /* the clocks of the items, so that a search reads no item */
+    private int[] clocks = new int[4];
     private int size;
+
+    /* the result of the latest search; the next one is usually near it */
+    private int found;
 
     /** The clock at the start of the transaction, -1 if the transaction has not changed the client. */
     int before = -1;
@@ -56,19 +62,22 @@ final class ClientItems {
 
     /** Returns the index of the item with an element, which must be present. */
     int indexOf(int clock) {
-        int high = size - 1;
-        if (get(high).clock <= clock) {
-            return high;
+        int[] all = clocks;
+        if (all[size - 1] <= clock) {
+            return size - 1;
         }
-        int low = 0;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (get(middle).clock <= clock) {
-                low = middle;
-            } else {
-                high = middle - 1;
+        for (int near = Math.min(found + 2, size - 1); near > 0 && near >= found - 2; near--) {
+            if (all[near] > clock && all[near - 1] <= clock) {
+                found = near - 1;
+                return found;
             }
         }
+        int low = 0;
+        for (int left = size; left > 1; left -= left >>> 1) {
+            int half = left >>> 1;
+            low += half & ~((clock - all[low + half]) >> 31); // without a branch, which could not be predicted
+        }
+        found = low;
         return low;
     }
 
@@ -83,14 +92,20 @@ final class ClientItems {
     void insert(int index, Item item) {
         if (size == items.length) {
             items = Arrays.copyOf(items, size + (size >> 1) + 4);
+            clocks = Arrays.copyOf(clocks, items.length);
         }
-        System.arraycopy(items, index, items, index + 1, size - index);
+        if (index < size) {
+            System.arraycopy(items, index, items, index + 1, size - index);
+            System.arraycopy(clocks, index, clocks, index + 1, size - index);
+        }
         items[index] = item;
+        clocks[index] = item.clock;
         size++;
     }
 
     void remove(int from, int count) {
         System.arraycopy(items, from + count, items, from, size - from - count);
+        System.arraycopy(clocks, from + count, clocks, from, size - from - count);
         Arrays.fill(items, size - count, size, null);
         size -= count;
     }

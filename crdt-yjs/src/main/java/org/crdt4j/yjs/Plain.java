@@ -59,8 +59,8 @@ final class Plain {
         StringBuilder out = new StringBuilder(branch.length);
         for (Item item = branch.start; item != null; item = item.right) {
             if (item.kind == Item.TEXT && !item.deleted) {
-                out.append(item.text());
-            } else {
+                out.append(item.text().toString()); // a String is copied at once
+            } else if (item.visible() > 0) {
                 out.append(String.valueOf(EMBEDDED).repeat(item.visible()));
             }
         }

@@ -63,6 +63,9 @@ final class Tidying {
 
     private static void mergeDeleted(ClientItems client, Ranges ranges) {
         for (int r = ranges.size() - 1; r >= 0; r--) {
+            if (ranges.clock(r) >= client.start()) {
+                continue; // all new items are merged afterwards
+            }
             int i = Math.min(client.size() - 1, 1 + client.indexOf(ranges.end(r) - 1));
             while (i > 0 && client.get(i).clock >= ranges.clock(r)) {
                 i -= 1 + mergeLeft(client, i);

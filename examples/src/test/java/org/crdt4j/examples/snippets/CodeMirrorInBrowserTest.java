@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.browser.Chromium;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.endpoint.YAccess;
+import org.crdt4j.yjs.endpoint.YEndpoint;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The server and the page of the manual: CodeMirror in two windows of headless Chromium, each connected to a node of its own. */
+@Tag("browser")
+@Timeout(600)
+final class CodeMirrorInBrowserTest {
+
+    private static final Path SOURCES = Path.of("src", "test", "js");
+    private static final Path BUILT = Path.of("target", "codemirror").toAbsolutePath();
+    private static final String TEXT = "view.state.doc.toString()";
+
+    /* Chromium's helpers may still write into it while they end. */
+    @TempDir(cleanup = CleanupMode.NEVER)
+    Path profiles;
+
+    private final Replica dublin =
+            Replica.builder("dublin").type(ReplicatedYDocument.type()).open();
+    private final Replica madrid =
+            Replica.builder("madrid").type(ReplicatedYDocument.type()).open();
+    private final ReplicatedYDocument notes = ReplicatedYDocument.of(dublin, "doc/notes");
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final Deque<AutoCloseable> opened =
+            new ArrayDeque<>(List.<AutoCloseable>of(timer::shutdownNow, dublin, madrid));
+    private Chromium ann;
+    private Chromium bob;
+
+    @BeforeAll
+    static void bundle() throws Exception {
+        Files.createDirectories(BUILT);
+        for (String file : List.of("package.json", "package-lock.json", "editor.js")) {
+            Files.copy(SOURCES.resolve(file), BUILT.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+        }
+        run("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
+        run("npx", "--no", "--", "esbuild", "editor.js", "--bundle", "--outfile=bundle.js");
+    }
+
+    private static void run(String... command) throws Exception {
+        Process process;
+        try {
+            process = new ProcessBuilder(command)
+                    .directory(BUILT.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (IOException missing) {
+            process = abort("There is no npm here: CodeMirror was NOT tested.");
+        }
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
+    @BeforeEach
+    void open() throws Exception {
+        notes.update(document -> document.text("codemirror").insert(0, "|"));
+        repeat(() -> {
+            dublin.deltasSince(madrid.version()).forEach(madrid::receive);
+            madrid.deltasSince(dublin.version()).forEach(dublin::receive);
+        });
+        ann = window("ann", dublin);
+        bob = window("bob", madrid);
+    }
+
+    private void repeat(Runnable task) {
+        var unused = timer.scheduleWithFixedDelay(task, 100, 100, TimeUnit.MILLISECONDS);
+    }
+
+    private Chromium window(String name, Replica node) throws Exception {
+        YEndpoint<String> endpoint = new YEndpoint<>(node, (document, user) -> YAccess.WRITE);
+        repeat(endpoint::resume);
+        EditorServer server = new EditorServer(0, endpoint);
+        server.start();
+        opened.push(server::stop);
+        Chromium window = new Chromium(profiles.resolve(name));
+        opened.push(window);
+        while (server.getPort() <= 0) {
+            Thread.onSpinWait();
+        }
+        Path page = Files.writeString(
+                BUILT.resolve(name + ".html"),
+                "<body data-server=\"ws://127.0.0.1:" + server.getPort() + "\"><script src=\"bundle.js\"></script>");
+        window.open(page.toUri().toString());
+        window.await(TEXT + " === '|'");
+        window.evaluate("provider.awareness.setLocalStateField('user', { name: '" + name + "' });"
+                + " provider.on('connection-close', event => { window.closeCode = event?.code }); view.focus()");
+        return window;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    private String onServer() {
+        return notes.read(document -> document.text("codemirror").value());
+    }
+
+    @Test
+    void twoBrowsersAndJavaCode_typeAtOnce() throws Exception {
+        bob.evaluate("view.dispatch({ selection: { anchor: 1 } })");
+        for (int word = 0; word < 20; word++) {
+            ann.press("a" + word + "\uD83D\uDE00 ");
+            bob.press("b" + word + " ");
+            String line = "j" + word + "\n";
+            notes.update(document -> document.text("codemirror").insert(0, line));
+        }
+        for (Chromium window : List.of(ann, bob)) {
+            window.await("['a19', 'b19', 'j19'].every(word => " + TEXT + ".includes(word))");
+            assertEquals(onServer(), window.evaluate(TEXT));
+        }
+        for (int word = 0; word < 20; word++) {
+            for (String typed : List.of("a" + word + "\uD83D\uDE00 ", "b" + word + " ", "j" + word + "\n")) {
+                assertTrue(onServer().contains(typed), onServer());
+            }
+        }
+        ann.await("document.querySelector('.cm-ySelectionInfo')?.textContent === 'bob'");
+    }
+
+    @Test
+    void deletedDocument_disconnectsItsBrowsers_andOnlyANewPageWritesAgain() throws Exception {
+        bob.evaluate("provider.disconnect()");
+        bob.press("offline");
+        notes.delete();
+        ann.await("closeCode === 4410 && !provider.shouldConnect");
+
+        ann.reload();
+        ann.await("provider.synced");
+        ann.evaluate("view.focus()");
+        ann.press("new");
+        bob.evaluate("provider.connect()");
+        bob.await("closeCode === 4410 && !provider.shouldConnect");
+        bob.reload();
+        bob.await(TEXT + " === 'new'");
+        assertEquals("new", onServer());
+    }
+}
