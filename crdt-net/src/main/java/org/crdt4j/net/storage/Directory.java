@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.crdt4j.error.CorruptDataException;
@@ -18,7 +19,11 @@ final class Directory {
     private static final Pattern NAME = Pattern.compile("(snapshot|journal)-([0-9]{19})");
     private static final String UNNAMED = "snapshot-unfinished";
 
+    /* a look at a file takes as long as an update that does not wait for the disk */
+    private static final int UPDATES_PER_LOOK = 100;
+
     private final Path path;
+    private final AtomicLong updates = new AtomicLong();
 
     Directory(Path path) {
         this.path = path;
@@ -78,6 +83,14 @@ final class Directory {
             throw missing(snapshot(state.generation()));
         }
         return snapshot;
+    }
+
+    /** Refuses an update if the snapshot was deleted, without which the journal is useless; looks only now and then if updates are not forced. */
+    void checkSnapshot(long generation, Durability durability) throws IOException {
+        boolean isDue = durability == Durability.POWER_LOSS || updates.incrementAndGet() % UPDATES_PER_LOOK == 0;
+        if (isDue && Files.notExists(snapshot(generation))) {
+            throw Failures.deleted(snapshot(generation));
+        }
     }
 
     private static CorruptDataException missing(Path file) {

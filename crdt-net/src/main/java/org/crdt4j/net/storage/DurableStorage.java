@@ -299,6 +299,7 @@ public final class DurableStorage implements Storage {
         }
         try {
             current.keep(durability);
+            directory.checkSnapshot(generation, durability);
         } catch (IOException failure) {
             if (current == journal) {
                 throw failed(failure);
@@ -430,8 +431,8 @@ public final class DurableStorage implements Storage {
         long last = generation;
         appending.lock();
         try {
+            generation = number; // first: a thread that finds the new journal must not look for the old snapshot
             journal = made;
-            generation = number;
             next = null;
         } finally {
             appending.unlock();

@@ -27,6 +27,13 @@ final class Failures {
         return String.valueOf(failure.getMessage());
     }
 
+    /** The failure of a storage whose file is gone, perhaps with the whole directory. */
+    static IOException deleted(Path file) {
+        Path directory = file.toAbsolutePath().getParent();
+        String what = directory != null && Files.notExists(directory) ? "the directory " + directory : file.toString();
+        return new IOException(what + " was deleted while it was in use");
+    }
+
     /** The same failure with how much was to be written, and how much room there is. */
     static IOException ofWriting(Path file, long bytes, IOException failure) {
         String room;

@@ -73,7 +73,7 @@ final class SystemFile implements Disk.Opened {
         try {
             now = key();
         } catch (NoSuchFileException missing) {
-            throw new IOException(file + " was deleted while it was in use", missing);
+            throw Failures.deleted(file);
         }
         if (now != null && !now.equals(key)) {
             throw new IOException(file + " was replaced while it was in use");

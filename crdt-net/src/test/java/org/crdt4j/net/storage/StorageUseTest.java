@@ -22,6 +22,8 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What applications and operators do to a storage while it is in use, or between two uses: nothing is lost, and the refusal says what to do. */
 final class StorageUseTest {
@@ -182,6 +184,40 @@ final class StorageUseTest {
             UncheckedIOException failure = assertThrows(
                     UncheckedIOException.class, () -> replica.set("tags").add("after"));
             assertTrue(failure.getMessage().contains(journal + " was deleted"), failure::getMessage);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Durability.class)
+    void deletedSnapshot_isNoticedSoon(Durability durability) throws IOException {
+        try (Replica replica = Replica.builder("eu")
+                .storage(DurableStorage.open(directory, durability))
+                .open()) {
+            Path snapshot = latest(directory, "snapshot");
+            Files.delete(snapshot);
+            int updates = durability == Durability.POWER_LOSS ? 1 : 100;
+            UncheckedIOException failure = assertThrows(UncheckedIOException.class, () -> {
+                for (int update = 0; update < updates; update++) {
+                    replica.counter("visits").increment();
+                }
+            });
+            assertTrue(failure.getMessage().contains(snapshot + " was deleted"), failure::getMessage);
+        }
+    }
+
+    @Test
+    void deletedDirectory_isNamedAsTheReason() throws IOException {
+        Path data = directory.resolve("data");
+        try (Replica replica = open(data)) {
+            try (Stream<Path> files = Files.list(data)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(data);
+            UncheckedIOException failure = assertThrows(
+                    UncheckedIOException.class, () -> replica.set("tags").add("after"));
+            assertTrue(failure.getMessage().contains("the directory " + data + " was deleted"), failure::getMessage);
         }
     }
 
