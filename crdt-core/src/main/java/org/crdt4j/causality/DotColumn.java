@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> permits DotSetColumn, TimedColumn {
 
-    /* A word holds the index of the dot's replica in the palette (16 bits) and the dot's counter (48 bits). A counter is never 0, which
+    /* A word holds the index of the dot's replica in the dictionary (16 bits) and the dot's counter (48 bits). A counter is never 0, which
      * leaves two words for stores that are not a single dot. EMPTIED marks an empty store: a key that a partial map touches. BESIDE marks a
-     * store that does not fit because it has several dots, a replica beyond the palette's capacity or a counter that is too large. Such a
+     * store that does not fit because it has several dots, a replica beyond the dictionary's capacity or a counter that is too large. Such a
      * store is kept as an object in `beside`. */
 
     private static final int COUNTER_BITS = 48;
@@ -91,7 +91,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         return (words[row] & COUNTER) != 0;
     }
 
-    /** Returns the palette index of the replica whose dot is in a row, if it {@linkplain #isOne is a single dot}. */
+    /** Returns the dictionary index of the replica whose dot is in a row, if it {@linkplain #isOne is a single dot}. */
     final int origin(int row) {
         return (int) (words[row] >>> COUNTER_BITS);
     }

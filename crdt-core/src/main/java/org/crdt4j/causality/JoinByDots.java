@@ -154,7 +154,7 @@ final class JoinByDots<K, S extends DotStore<S>> {
         return counter != 0 && (counter <= contiguous[column.origin(row)] || column.isCovered(row, cover));
     }
 
-    /** Returns, for each replica of a palette, the event up to which all are covered. */
+    /** Returns, for each replica of a dictionary, the event up to which all are covered. */
     private static long[] contiguous(Numbering<ReplicaId> dictionary, DotCover cover) {
         long[] contiguous = new long[dictionary.size()];
         for (int number = 0; number < contiguous.length; number++) {

@@ -81,7 +81,7 @@ final class LiveDots {
         return bit >= 0 && (bit >>> 6) < map.length && (map[(int) (bit >>> 6)] & 1L << bit) != 0;
     }
 
-    /** Returns the index here of each replica of another palette, -1 if it is unknown. */
+    /** Returns the index here of each replica of another dictionary, -1 if it is unknown. */
     int[] numbersOf(Numbering<ReplicaId> other) {
         int[] numbers = new int[other.size()];
         for (int number = 0; number < numbers.length; number++) {

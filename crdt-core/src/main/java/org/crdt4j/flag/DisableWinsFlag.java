@@ -113,6 +113,6 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
 
     @Override
     public @Nullable ValueChange<Boolean> change(RemoveWins before, RemoveWins after) {
-        return before.isThere() == after.isThere() ? null : new ValueChange<>(before.isThere(), after.isThere());
+        return ValueChange.between(before.isThere(), after.isThere());
     }
 }

@@ -97,6 +97,6 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
 
     @Override
     public @Nullable ValueChange<Boolean> change(DotSet before, DotSet after) {
-        return before.isEmpty() == after.isEmpty() ? null : new ValueChange<>(!before.isEmpty(), !after.isEmpty());
+        return ValueChange.between(!before.isEmpty(), !after.isEmpty());
     }
 }

@@ -108,8 +108,6 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
 
     @Override
     public @Nullable ValueChange<Set<V>> change(DotFun<V> before, DotFun<V> after) {
-        Set<V> old = values(before);
-        Set<V> now = values(after);
-        return old.equals(now) ? null : new ValueChange<>(old, now);
+        return ValueChange.between(values(before), values(after));
     }
 }
