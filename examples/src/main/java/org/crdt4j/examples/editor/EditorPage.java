@@ -5,6 +5,8 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -32,6 +34,7 @@ final class EditorPage {
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private long changes;
+    private long states;
 
     EditorPage(Replica replica) {
         text = replica.text("notes");
@@ -65,13 +68,18 @@ final class EditorPage {
         writers.put(query.text("page"), text.cursor(copy, at) + " " + query.text("name"), PRESENCE);
     }
 
-    /** Returns the content of a page. */
-    Form state(boolean isLinked) {
-        Form state = new Form().add("text", text.toString()).add("linked", String.valueOf(isLinked));
-        writers.entries().forEach((page, writer) -> {
-            String[] parts = writer.split(" ", 2);
-            state.add("writer", page + " " + text.indexOf(Cursor.parse(parts[0])) + " " + parts[1]);
-        });
+    /** Returns the content of a page. States are numbered, since answers and events may overtake each other. */
+    synchronized Form state(boolean isLinked) {
+        Form state = new Form().add("number", String.valueOf(++states)).add("linked", String.valueOf(isLinked));
+        Map<String, String> present = new TreeMap<>(writers.entries());
+        text.update(
+                now -> { // changes nothing, but reads the text and the cursors at the same moment
+                    state.add("text", now.value());
+                    present.forEach((page, writer) -> {
+                        String[] parts = writer.split(" ", 2);
+                        state.add("writer", page + " " + now.indexOf(Cursor.parse(parts[0])) + " " + parts[1]);
+                    });
+                });
         return state;
     }
 

@@ -12,6 +12,7 @@ let sending = false;
 let linked = true;
 let writers = [];
 let cursor = 0;
+let latest = null; // the newest state of the node
 
 nameField.value = sessionStorage.getItem('name') || ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn'][Math.floor(Math.random() * 6)];
 
@@ -37,17 +38,39 @@ function put(text) {
   area.scrollTop = top;
 }
 
+function writersIn(state) {
+  return state.getAll('writer').map(writer => {
+    const [id, at, ...name] = writer.split(' ');
+    return { id, at: Number(at), name: name.join(' ') };
+  });
+}
+
+/* Shows the newest state. Its text has to wait while the node lacks edits of this page. */
+function receive(body) {
+  const state = new URLSearchParams(body);
+  if (latest === null || Number(state.get('number')) > Number(latest.get('number'))) {
+    latest = state;
+  }
+  if (!sending && area.value === known) {
+    take(latest);
+  }
+  show(latest);
+}
+
 function take(state) {
+  const isSent = area.selectionStart === cursor && area.selectionEnd === cursor;
+  const own = writersIn(state).find(writer => writer.id === page);
   put(state.get('text'));
+  if (isSent && own && area.selectionStart !== own.at) {
+    cursor = own.at; // exact, even if the text has changed on both sides of the cursor
+    area.setSelectionRange(cursor, cursor);
+  }
   known = area.value; // browsers normalise line breaks
 }
 
 function show(state) {
   linked = state.get('linked') === 'true';
-  writers = state.getAll('writer').map(writer => {
-    const [id, at, ...name] = writer.split(' ');
-    return { id, at: Number(at), name: name.join(' ') };
-  }).filter(writer => writer.id !== page);
+  writers = writersIn(state).filter(writer => writer.id !== page);
   document.title = state.get('node');
   document.getElementById('node').textContent = state.get('node');
   document.body.className = linked ? '' : 'cut';
@@ -91,33 +114,28 @@ async function send() {
     if (!answer.ok) {
       throw new Error(body);
     }
-    const state = new URLSearchParams(body);
     known = now;
-    if (area.value === now) {
-      take(state);
-    }
-    show(state);
+    sending = false;
+    receive(body);
   } catch (failure) {
     document.getElementById('state').textContent = 'Not saved: ' + failure.message;
     return;
   } finally {
     sending = false;
   }
-  if (area.value !== known) {
+  if (area.value !== known || area.selectionStart !== cursor) {
     send();
   }
 }
 
-new EventSource('events').onmessage = event => {
-  const state = new URLSearchParams(event.data);
+const events = new EventSource('events');
+events.onerror = () => { latest = null; }; // a node that has restarted numbers its states from 1
+events.onmessage = event => {
+  receive(event.data);
   if (!started) {
     started = true;
-    take(state);
     send();
-  } else if (!sending && area.value === known) {
-    take(state);
   }
-  show(state);
 };
 
 area.addEventListener('input', send);
@@ -126,6 +144,6 @@ document.addEventListener('selectionchange', () => { if (area.selectionStart !==
 nameField.addEventListener('change', () => { sessionStorage.setItem('name', nameField.value); send(); });
 document.getElementById('link').addEventListener('click', async () => {
   const answer = await fetch('link?on=' + !linked, { method: 'POST' });
-  show(new URLSearchParams(await answer.text()));
+  receive(await answer.text());
 });
 setInterval(send, 5000);

@@ -76,8 +76,44 @@ class EditorInBrowserTest {
     }
 
     @Test
+    void bothTypeLettersAtOnePlace_andEachSentenceStaysWhole() throws Exception {
+        cursorAt(ann, "0");
+        cursorAt(bob, "0");
+        ann.press("(");
+        bob.press("[");
+        bob.await(TEXT + ".value.includes('(')");
+        String anns = "ann is typing a sentence)";
+        String bobs = "BOB WRITES ANOTHER ONE 😀]";
+        for (int letter = 0; letter < anns.length(); letter++) {
+            ann.press(anns.substring(letter, letter + 1));
+            bob.press(Character.toString(bobs.codePoints().toArray()[letter]));
+        }
+        ann.await(TEXT + ".value.includes(']')");
+        bob.await(TEXT + ".value.includes(')')");
+        String text = ann.evaluate(TEXT + ".value");
+        assertTrue(text.contains("(" + anns) && text.contains("[" + bobs), text);
+    }
+
+    @Test
+    void caret_keepsItsPlace_whenTextArrivesOnBothSides() throws Exception {
+        cursorAt(ann, "5");
+        ann.press("X");
+        bob.await(TEXT + ".value.includes('X')");
+        bob.evaluate(TEXT + ".value = '> ' + " + TEXT + ".value");
+        cursorAt(bob, TEXT + ".value.length");
+        bob.press("end");
+        ann.await(TEXT + ".value.endsWith('end')");
+        ann.press("Y");
+        assertTrue(ann.evaluate(TEXT + ".value").startsWith("> Type XYhere"), ann.evaluate(TEXT + ".value"));
+    }
+
+    @Test
     void nodeThatIsCutOff_isLinkedAgainByKeyboard() throws Exception {
-        bob.evaluate("document.getElementById('link').focus()");
+        for (int tabs = 0;
+                tabs < 5 && !bob.evaluate("document.activeElement.id").equals("link");
+                tabs++) {
+            bob.press("Tab");
+        }
         bob.press("Enter");
         bob.await("document.body.className === 'cut'");
         cursorAt(bob, "0");
