@@ -89,14 +89,14 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     }
 
     @Override
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateShortly(
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
         update(object, type, mutators, true);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators, boolean isShort) {
-        replicaLock.telling(() -> {
+        replicaLock.changing(() -> {
             updates.update(entry(object, type), mutators, isShort);
             return checkpointIfDue.getAsBoolean();
         });
@@ -104,7 +104,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
-        replicaLock.telling(() -> {
+        replicaLock.changing(() -> {
             updates.delete(entry(object, type));
             return checkpointIfDue.getAsBoolean();
         });
@@ -118,7 +118,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     /** The same; the names of the objects are checked first. */
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
-        replicaLock.telling(() -> {
+        replicaLock.changing(() -> {
             Transaction made = new Transaction(state, replicaLock.lock, admission(""), this, names);
             transaction = made;
             try {
@@ -136,7 +136,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     /** Notes a type that is used here, and reads what could not be read without it. */
     void know(CrdtType<?, ?, ?> type) {
         if (isNewTo(type) && replicaLock.isOpen()) {
-            replicaLock.telling(this::readAll);
+            replicaLock.changing(this::readAll);
         }
     }
 
@@ -162,7 +162,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             CrdtType<T, D, C> type,
             @Nullable Consumer<Object> first,
             Consumer<ObjectChange<Object>> listener) {
-        return replicaLock.telling(() -> listeners.add(entry(object, type), first, listener));
+        return replicaLock.changing(() -> listeners.add(entry(object, type), first, listener));
     }
 
     /** Goes on with a listener of a replica in whose place this one is: first it is told what is different here. */
@@ -170,7 +170,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
         Backlog.Differences told =
                 before.replicaLock.reading(() -> new Backlog(before.state).differences(before.entry(object, type)));
-        return replicaLock.telling(() -> listeners.goOn(entry(object, type), told, listener));
+        return replicaLock.changing(() -> listeners.goOn(entry(object, type), told, listener));
     }
 
     @Override

@@ -27,7 +27,7 @@ interface ObjectAccess {
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators);
 
     /** The same, by mutators of which it is known that the event will be short, and can be sent. */
-    default <T extends Crdt<D, C>, D extends Delta<D>, C> void updateShortly(
+    default <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
         update(object, type, mutators);
     }

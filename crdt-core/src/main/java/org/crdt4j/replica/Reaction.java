@@ -57,7 +57,7 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
     /**
      * A reaction to a message that does not say what its sender has seen.
      *
-     * @param grew whether the message was a fresh event that changed something here
+     * @param grew whether the message was a fresh event that is new here
      * @param replies messages for the sender of the message
      * @param lacks whether something is missing here that the sender has
      */
@@ -68,7 +68,7 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
     /**
      * A reaction to a message after which nothing is known to be missing.
      *
-     * @param grew whether the message was a fresh event that changed something here
+     * @param grew whether the message was a fresh event that is new here
      * @param replies messages for the sender of the message
      */
     public Reaction(boolean grew, Iterator<byte[]> replies) {

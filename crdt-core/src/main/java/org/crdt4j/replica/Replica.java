@@ -247,7 +247,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return the message
      */
     public byte[] digest() {
-        return replicaLock.telling(
+        return replicaLock.changing(
                 () -> {
                     lateWrites.look();
                     counters.add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
@@ -266,19 +266,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Reaction receive(byte[] message) {
         Incoming opened = Incoming.of(message, state, replicaLock);
-        return replicaLock.telling(() -> reception.receive(opened), true);
+        return replicaLock.changing(() -> reception.receive(opened), true);
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
         List<Incoming> opened = Incoming.all(messages, state, replicaLock);
-        return replicaLock.telling(() -> reception.receiveAll(opened), true);
+        return replicaLock.changing(() -> reception.receiveAll(opened), true);
     }
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
         List<byte[]> messages = new ArrayList<>();
-        return replicaLock.telling(() -> {
+        return replicaLock.changing(() -> {
             whole(seen).forEachRemaining(messages::add);
             return messages;
         });
@@ -286,7 +286,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return replicaLock.telling(() -> whole(seen));
+        return replicaLock.changing(() -> whole(seen));
     }
 
     private Iterator<byte[]> whole(VersionVector seen) {
@@ -325,7 +325,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @return ends it
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
-        return replicaLock.telling(() -> listeners.add(prefix, null, listener));
+        return replicaLock.changing(() -> listeners.add(prefix, null, listener));
     }
 
     /**
@@ -339,7 +339,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Subscription onChange(
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(first, "first");
-        return replicaLock.telling(() -> listeners.add(prefix, first, listener));
+        return replicaLock.changing(() -> listeners.add(prefix, first, listener));
     }
 
     @Override
@@ -409,7 +409,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public void retire(ReplicaId gone) {
         Objects.requireNonNull(gone, "gone");
-        replicaLock.telling(() -> {
+        replicaLock.changing(() -> {
             retirement.retire(gone);
             return checkpointIfDue();
         });

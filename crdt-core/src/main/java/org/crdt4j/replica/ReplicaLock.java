@@ -51,12 +51,12 @@ final class ReplicaLock {
     }
 
     /** Makes a change of the application, then calls listeners and push sinks. */
-    <R> R telling(Supplier<R> action) {
-        return telling(action, false);
+    <R> R changing(Supplier<R> action) {
+        return changing(action, false);
     }
 
     /* What is done within an update or a query is refused, and calls nothing, for there the lock is still held. */
-    <R> R telling(Supplier<R> action, boolean fromPeer) {
+    <R> R changing(Supplier<R> action, boolean fromPeer) {
         List<CallbackQueue> told = List.of();
         R result;
         try {

@@ -118,7 +118,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     /** The same, by mutators whose values are known to be sendable, and short if that is said. */
     void apply(Consumer<? super T> mutators, boolean isShort) {
         if (isShort) {
-            access.updateShortly(name, type, mutators);
+            access.updateSmall(name, type, mutators);
         } else {
             access.update(name, type, mutators);
         }

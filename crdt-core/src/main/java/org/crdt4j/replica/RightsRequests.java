@@ -101,7 +101,7 @@ final class RightsRequests {
         Set<ReplicaId> silent = new HashSet<>();
         while (true) {
             long patience = Math.min(round, left);
-            Optional<Waiter> asked = replicaLock.telling(() -> ask(counter, amount, patience, silent));
+            Optional<Waiter> asked = replicaLock.changing(() -> ask(counter, amount, patience, silent));
             if (asked.isEmpty()) {
                 return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
             }
@@ -109,7 +109,7 @@ final class RightsRequests {
             try {
                 enough = asked.get().enough.await(patience, TimeUnit.NANOSECONDS);
             } finally {
-                replicaLock.telling(() -> withdraw(asked.get(), silent));
+                replicaLock.changing(() -> withdraw(asked.get(), silent));
             }
             left -= patience;
             if (enough || left <= 0) {

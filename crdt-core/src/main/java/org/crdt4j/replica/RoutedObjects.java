@@ -193,9 +193,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         }
 
         @Override
-        public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateShortly(
+        public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
                 String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-            change(object, type, objects -> objects.updateShortly(object, type, mutators));
+            change(object, type, objects -> objects.updateSmall(object, type, mutators));
         }
 
         @Override

@@ -162,7 +162,7 @@ public final class Succession {
      */
     public boolean handOver(ReplicaId heir) {
         Objects.requireNonNull(heir, "heir");
-        return replicaLock.telling(() -> {
+        return replicaLock.changing(() -> {
             List<Turn> turns = turns();
             boolean hasNothing = state.lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
             if (!takesPart || hasNothing || isMine(heir, turns)) {
@@ -197,7 +197,7 @@ public final class Succession {
      */
     public boolean passOn(ReplicaId newcomer) {
         Objects.requireNonNull(newcomer, "newcomer");
-        return replicaLock.telling(() -> {
+        return replicaLock.changing(() -> {
             boolean given = passOnNow(newcomer);
             if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MOST_NEWCOMERS) {
                 newcomers.add(newcomer);
@@ -305,7 +305,7 @@ public final class Succession {
      */
     public boolean resume(ReplicaId identity, int life) {
         Objects.requireNonNull(identity, "identity");
-        return replicaLock.telling(() -> {
+        return replicaLock.changing(() -> {
             long last = state.received().contiguous(identity);
             if (!takesPart
                     || state.lastEvent() > 0

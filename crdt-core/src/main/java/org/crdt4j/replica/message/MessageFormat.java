@@ -155,7 +155,7 @@ public final class MessageFormat implements WireFormat<Message> {
     }
 
     private Message read(long kind, WireInput in) {
-        return switch ((int) Math.min(kind, 25)) {
+        return switch ((int) Math.min(kind, Integer.MAX_VALUE)) {
             case 1 -> readDigest(in);
             case 2 -> readPull(in);
             case 3 -> new Message.Rows(readAnswer(in), readInt(in), VECTOR.read(in), readRows(in));

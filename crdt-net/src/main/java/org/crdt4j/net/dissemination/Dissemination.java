@@ -231,7 +231,7 @@ public final class Dissemination {
      * @param grew whether it changed the local state
      * @param now the time
      */
-    public void pushed(byte[] body, ReplicaId from, boolean grew, long now) {
+    public void received(byte[] body, ReplicaId from, boolean grew, long now) {
         Peer peer = peers.get(from);
         if (!isNamed(body) || peer == null) {
             if (grew) {

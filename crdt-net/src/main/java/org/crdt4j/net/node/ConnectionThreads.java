@@ -117,7 +117,7 @@ final class ConnectionThreads {
             try {
                 takeAll(decoder);
             } finally {
-                useFrames();
+                passOnFrames();
             }
         } catch (RefusedException e) {
             assembler.release();
@@ -137,7 +137,7 @@ final class ConnectionThreads {
                 frames.add(data);
                 continue;
             }
-            useFrames(); // the last message of a peer may announce that it leaves
+            passOnFrames(); // the last message of a peer may announce that it leaves
             take(message);
             if (link.established) {
                 decoder.limit(Frame.LIMIT);
@@ -165,7 +165,7 @@ final class ConnectionThreads {
         }
     }
 
-    private void useFrames() throws RefusedException {
+    private void passOnFrames() throws RefusedException {
         if (frames.isEmpty()) {
             return;
         }
@@ -175,7 +175,7 @@ final class ConnectionThreads {
             }
         } finally {
             frames.clear();
-            useArrived();
+            passOnMessages();
         }
     }
 
@@ -197,21 +197,21 @@ final class ConnectionThreads {
         driver.counters().messagesIn.increment();
         arrived.add(data);
         if (data != frame) { // its fragments count against the budget until it is processed
-            useArrived();
+            passOnMessages();
             assembler.release();
         }
     }
 
-    private void useArrived() throws RefusedException {
+    private void passOnMessages() throws RefusedException {
         List<Data> left = List.copyOf(arrived);
         arrived.clear();
         while (!left.isEmpty()) {
-            left = left.subList(use(left), left.size());
+            left = left.subList(passToReplica(left), left.size());
         }
     }
 
     /* Returns how many messages were processed, at least one. */
-    private int use(List<Data> messages) throws RefusedException {
+    private int passToReplica(List<Data> messages) throws RefusedException {
         Data first = messages.get(0);
         try {
             List<Reaction> reactions = driver.participant()

@@ -453,7 +453,7 @@ final class Driver {
 
     /** Starts to send the changes of the replica, and to report its divergences. */
     Subscription follow() {
-        Subscription pushes = participant().onPush(body -> step((engine, now) -> engine.pushed(body, now)));
+        Subscription pushes = participant().onPush(body -> step((engine, now) -> engine.push(body, now)));
         Subscription alarms = participant()
                 .onDivergence(divergence ->
                         step((engine, now) -> engine.outputs().tell(listener -> listener.diverged(divergence))));

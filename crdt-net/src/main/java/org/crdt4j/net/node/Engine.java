@@ -325,8 +325,8 @@ final class Engine {
     }
 
     /** Sends a fresh delta of the replica. */
-    void pushed(byte[] body, long now) {
-        peers.pushed(body, now);
+    void push(byte[] body, long now) {
+        peers.push(body, now);
     }
 
     // --- outgoing messages

@@ -253,7 +253,7 @@ final class Peers {
         }
         dissemination.prune(members.isLargeCluster());
         if (data.kind() == Data.Kind.PUSH || grew) {
-            dissemination.pushed(data.body(), peer.replica(), grew, now);
+            dissemination.received(data.body(), peer.replica(), grew, now);
         }
         if (reaction.lacks() && data.kind() == Data.Kind.PUSH && antiEntropy.missed(peer.replica(), now)) {
             outputs.deadlineMoved();
@@ -264,7 +264,7 @@ final class Peers {
     }
 
     /** Sends a fresh delta of the replica. */
-    void pushed(byte[] body, long now) {
+    void push(byte[] body, long now) {
         dissemination.spread(body, null, now);
         changed(now);
     }

@@ -31,17 +31,17 @@ final class DisseminationTest extends ThreePeers {
         dissemination.spread(DELTA, null, 0);
         assertEquals(List.of(A, B, C), awake);
         assertEquals(List.of(A, B, C), got(DELTA));
-        dissemination.pushed(DELTA, B, true, 0);
+        dissemination.received(DELTA, B, true, 0);
         assertEquals(List.of(A, C), got(DELTA));
         dissemination.unlinked(C, 0);
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         assertEquals(List.of(B), got(DELTA));
     }
 
     @Test
     void deltaThatIsNoNews_goesNowhere() {
-        dissemination.pushed(DELTA, A, false, 0);
-        dissemination.pushed(DELTA, B, false, 0);
+        dissemination.received(DELTA, A, false, 0);
+        dissemination.received(DELTA, B, false, 0);
         assertEquals(List.of(), got(DELTA));
         assertEquals(List.of(), said());
         assertEquals(Long.MAX_VALUE, dissemination.deadline());
@@ -61,14 +61,14 @@ final class DisseminationTest extends ThreePeers {
     @Test
     void deltaOfAPeerThatReachesOthers_isNotPassedOnToThose() {
         dissemination.reaches(A, List.of(B, ReplicaId.of(99)));
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         assertEquals(List.of(C), got(DELTA));
-        dissemination.pushed(DELTA, B, true, 0);
+        dissemination.received(DELTA, B, true, 0);
         assertEquals(List.of(A, C), got(DELTA), "b has said nothing");
         dissemination.spread(DELTA, A, 0);
         assertEquals(List.of(B, C), got(DELTA), "changes received by comparing are not forwarded");
         dissemination.reaches(A, List.of());
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         assertEquals(List.of(B, C), got(DELTA));
     }
 
@@ -103,14 +103,14 @@ final class DisseminationTest extends ThreePeers {
     @Test
     void nextOneWhomAPushWasToReachToo_isAskedAMomentLater() {
         List.of(A, B, C).forEach(peer -> dissemination.reaches(peer, List.of(A, B, C, SELF)));
-        dissemination.pushed(DELTA, A, true, 0);
-        dissemination.pushed(DELTA, A, true, 1000);
+        dissemination.received(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 1000);
         assertEquals(Dissemination.FOLLOW_UP_NANOS, dissemination.deadline());
         dissemination.tick(Dissemination.FOLLOW_UP_NANOS - 1);
         assertEquals(List.of(), asked());
         dissemination.tick(Dissemination.FOLLOW_UP_NANOS);
         assertEquals(List.of(C), asked(), "next after 2:1 comes 3");
-        dissemination.pushed(DELTA, C, true, Dissemination.FOLLOW_UP_NANOS);
+        dissemination.received(DELTA, C, true, Dissemination.FOLLOW_UP_NANOS);
         assertEquals(Dissemination.FOLLOW_UP_NANOS + 1_000_000_000, dissemination.deadline(), "once a second at most");
         dissemination.tick(dissemination.deadline());
         assertEquals(List.of(A), asked(), "the one who pushed has it; after the last comes the first");
@@ -120,7 +120,7 @@ final class DisseminationTest extends ThreePeers {
     @Test
     void peerThatIsGone_mayHaveLeftSomethingHalfDone() {
         dissemination.reaches(A, List.of(B, C));
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         dissemination.unlinked(A, 1000);
         assertEquals(1000, dissemination.deadline());
         dissemination.tick(1000);
@@ -134,7 +134,7 @@ final class DisseminationTest extends ThreePeers {
     @Test
     void linkThatBringsOnlyCopies_isPruned() {
         dissemination.prune(true);
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         assertEquals(List.of(B, C), got(DELTA));
         copies(3, B);
         assertEquals(List.of(), said());
@@ -153,10 +153,10 @@ final class DisseminationTest extends ThreePeers {
     @Test
     void linkThatBringsNewsNowAndThen_stays() {
         dissemination.prune(true);
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         for (byte news = 10; news < 20; news++) {
             copies(3, B);
-            dissemination.pushed(new byte[] {news}, B, true, 0);
+            dissemination.received(new byte[] {news}, B, true, 0);
         }
         assertEquals(List.of(), said());
         assertEquals(0, dissemination.lazyPeers());
@@ -166,7 +166,7 @@ final class DisseminationTest extends ThreePeers {
     void copiesOfOneMoment_pruneNothing() {
         dissemination.prune(true);
         for (int i = 0; i < 20; i++) {
-            dissemination.pushed(DELTA, B, false, i);
+            dissemination.received(DELTA, B, false, i);
         }
         assertEquals(List.of(), said());
     }
@@ -208,7 +208,7 @@ final class DisseminationTest extends ThreePeers {
         assertEquals(List.of("2 Have[ids=[" + ID + "]]"), said());
         byte[] next = {9};
         dissemination.spread(next, null, 0);
-        dissemination.pushed(next, B, false, 1);
+        dissemination.received(next, B, false, 1);
         dissemination.tick(Dissemination.HAVE_NANOS);
         assertEquals(List.of("1 Have[ids=[" + Recent.id(next) + "]]"), said());
     }
@@ -244,7 +244,7 @@ final class DisseminationTest extends ThreePeers {
     void announcedDeltaThatComes_isNotAskedFor() {
         dissemination.prune(true);
         dissemination.announced(B, List.of(ID), 0);
-        dissemination.pushed(DELTA, A, true, 10);
+        dissemination.received(DELTA, A, true, 10);
         assertEquals(Long.MAX_VALUE, dissemination.deadline());
         dissemination.announced(C, List.of(ID), 20);
         assertEquals(Long.MAX_VALUE, dissemination.deadline(), "known already");
@@ -277,7 +277,7 @@ final class DisseminationTest extends ThreePeers {
     void firstCopyByAPrunedLink_mendsIt() {
         dissemination.prune(true);
         dissemination.pruned(B, 0);
-        dissemination.pushed(DELTA, B, true, 0);
+        dissemination.received(DELTA, B, true, 0);
         assertEquals(0, dissemination.lazyPeers());
     }
 
@@ -313,7 +313,7 @@ final class DisseminationTest extends ThreePeers {
         dissemination.announced(B, List.of(LARGE_ID), 10);
         dissemination.tick(Missing.TRANSFER_NANOS - 1);
         assertEquals(List.of(), said(), "it is on its way");
-        dissemination.pushed(LARGE, A, true, 20);
+        dissemination.received(LARGE, A, true, 20);
         String offer = " Have[ids=[" + LARGE_ID + "]]";
         assertEquals(List.of("2" + offer, "3" + offer), said());
         dissemination.announced(C, List.of(LARGE_ID), 30);

@@ -59,7 +59,7 @@ abstract class ThreePeers {
     void copies(int count, ReplicaId from) {
         for (int i = 0; i < count; i++) {
             now += Tree.REPEATS_NANOS / 2;
-            dissemination.pushed(DELTA, from, false, now);
+            dissemination.received(DELTA, from, false, now);
         }
     }
 }

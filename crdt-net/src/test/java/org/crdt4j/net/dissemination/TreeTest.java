@@ -34,7 +34,7 @@ final class TreeTest extends ThreePeers {
         dissemination.join(null, 0);
         assertEquals(List.of("2 Prune[]", "3 Prune[]"), said(), "this node is above all");
         assertNull(outboxes.get(A).poll(), "nothing is missing");
-        dissemination.pushed(DELTA, A, true, 0);
+        dissemination.received(DELTA, A, true, 0);
         copies(20, A);
         assertEquals(List.of(), said());
         dissemination.spread(new byte[] {9}, null, now);
@@ -72,8 +72,8 @@ final class TreeTest extends ThreePeers {
         said();
         for (byte news = 10; news < 15; news++) {
             now += Tree.REPEATS_NANOS;
-            dissemination.pushed(new byte[] {news}, A, true, now);
-            dissemination.pushed(new byte[] {1, news}, B, true, now);
+            dissemination.received(new byte[] {news}, A, true, now);
+            dissemination.received(new byte[] {1, news}, B, true, now);
         }
         assertEquals(List.of("1 Prune[]"), said());
     }
@@ -97,7 +97,7 @@ final class TreeTest extends ThreePeers {
             dissemination.announced(A, List.of(Recent.id(delta)), now);
             now += Missing.PATIENCE_NANOS;
             dissemination.tick(now);
-            dissemination.pushed(delta, B, true, now);
+            dissemination.received(delta, B, true, now);
             got(delta);
         }
     }
@@ -114,7 +114,7 @@ final class TreeTest extends ThreePeers {
         copies(20, A);
         assertEquals(List.of(), said(), "it stays though it brings nothing new at the moment");
         now += 60_000_000_000L;
-        dissemination.pushed(new byte[] {99}, B, true, now);
+        dissemination.received(new byte[] {99}, B, true, now);
         copies(1, A);
         assertEquals("1 Prune[]", said().get(0), "until packets arrive again");
     }

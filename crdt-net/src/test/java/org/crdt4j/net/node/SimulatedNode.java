@@ -55,7 +55,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 cluster.limits);
         Identity identity = new Identity("sim", replica.id(), replica.name(), cluster.random.nextLong());
         engine = new Engine(identity, config, cluster.random.split(), new Counters(), cluster.now);
-        replica.onPush(body -> step(engine -> engine.pushed(body, cluster.now)));
+        replica.onPush(body -> step(engine -> engine.push(body, cluster.now)));
         cluster.schedule(cluster.now, this::tick);
     }
 
