@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public final class CsvInput {
     private static final char NO_BREAK_SPACE = '\u00a0';
     private static final int LONGEST_QUOTE = 40;
     private static final Pattern WHOLE = Pattern.compile("([+-]?[0-9]+)(?:[.](0+))?");
+    private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?[0-9]([.][0-9]{1,30})?[Ee][+-]?[0-9]{1,2}");
     private static final Pattern DEGREES = Pattern.compile("-?[0-9]{1,3}([.][0-9]{1,20})?");
 
     private final String name;
@@ -230,7 +232,7 @@ public final class CsvInput {
          */
         public long number(String column, long least, long most) throws InputException {
             String text = text(column);
-            Matcher whole = WHOLE.matcher(pointed(text));
+            Matcher whole = WHOLE.matcher(plain(column));
             if (whole.matches() && whole.group(2) != null && whole.group(2).length() == 3) {
                 throw complaint(column + " is ambiguous; it may have a thousands separator: " + shown(text)
                         + "; write it without a separator");
@@ -247,8 +249,19 @@ public final class CsvInput {
             }
         }
 
-        private String pointed(String number) {
-            return file.hasDecimalCommas ? number.replace(',', '.') : number;
+        /** Returns a number with a decimal point, an ASCII minus and no exponent; any other text is left for the caller to refuse. */
+        private String plain(String column) throws InputException {
+            String text = text(column).replace('\u2212', '-');
+            text = file.hasDecimalCommas ? text.replace(',', '.') : text;
+            if (!SCIENTIFIC.matcher(text).matches()) {
+                return text;
+            }
+            BigDecimal number = new BigDecimal(text);
+            if (number.scale() < 0) {
+                throw complaint(column + " may have been rounded by a spreadsheet: " + shown(text(column))
+                        + "; write all its digits");
+            }
+            return number.stripTrailingZeros().toPlainString();
         }
 
         /**
@@ -260,7 +273,7 @@ public final class CsvInput {
          * @throws InputException if it is not such a number, or out of range
          */
         public String degrees(String column, int most) throws InputException {
-            String text = pointed(text(column));
+            String text = plain(column);
             if (!DEGREES.matcher(text).matches()) {
                 throw complaint(column + " is not a number of degrees like 30.25: " + shown(text));
             }

@@ -59,6 +59,18 @@ class MovementFileTest {
     }
 
     @Test
+    void exponents_areRead_unlessDigitsMayBeLost() throws Exception {
+        String rows = "sku;region;stock_delta;ts\nS;EIRE;%s;2011-01-10T10:36:00\n";
+        assertEquals(read(rows.formatted("-6")), read(rows.formatted("-6E+00")));
+        assertEquals(read(rows.formatted("-6")), read(rows.formatted("\u22126")));
+        assertEquals(read(rows.formatted("1200")), read(rows.formatted("1,200E+03")));
+        assertEquals(
+                ", line 2: stock_delta may have been rounded by a spreadsheet: \"1,44152E+09\"; write all its digits",
+                complaint(rows.formatted("1,44152E+09")));
+        assertEquals(", line 2: stock_delta is not a whole number: \"6E-01\"", complaint(rows.formatted("6E-01")));
+    }
+
+    @Test
     void plainLine_isOneMovement() throws Exception {
         List<Movement> movements =
                 read(HEADER + "1,536365,sale,85123A,6,-6,2010-12-01T08:26:00,255,17850,United Kingdom,\n");
