@@ -94,10 +94,10 @@ final class Directory {
     }
 
     private static CorruptDataException missing(Path file) {
-        return new CorruptDataException("the storage in " + file.getParent() + " is not whole: "
+        return new CorruptDataException("the storage in " + file.getParent() + " is incomplete: "
                 + file.getFileName()
-                + " is missing. Nothing was changed: put the file back, or a copy of the whole directory, or begin with"
-                + " an empty directory; what peers have comes back from them");
+                + " is missing. Nothing was changed: restore the file or the directory, or start with"
+                + " an empty directory; the replica then catches up from its peers");
     }
 
     private long latest(String kind) throws IOException {

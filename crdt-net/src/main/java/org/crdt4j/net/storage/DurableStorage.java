@@ -24,19 +24,17 @@ import org.jspecify.annotations.Nullable;
  * Replica replica = Replica.builder("eu").storage(DurableStorage.open(Path.of("data"))).open();
  * }</pre>
  *
- * <p>Set no identity: it is in the directory. The directory belongs to one replica; it is locked while it is open. A copy is known by the numbers that
- * the file system gives to files, and so is a backup that was written into the same files: its replica takes a new identity at random, and goes on with all
- * the data. The same happens if the replica was open when the machine stopped, since this may be an image of the machine that was put back.
+ * <p>Do not set an identity: it is stored in the directory. The directory belongs to one replica and is locked while it is open. A copy or a
+ * restored backup is detected by its inode numbers; its replica keeps the data and takes a new random identity. The same happens if the
+ * replica was open when the machine stopped, since that cannot be distinguished from a restored image of the machine.
  *
- * <p>Each record has a checksum. A journal whose end is damaged, because the power failed while it was written, is read up to there; the
- * {@linkplain #report() report} says where, and the replica goes on under its next {@linkplain
- * org.crdt4j.causality.ReplicaId#nextIncarnation incarnation}. Damage anywhere else is refused with a {@link
- * org.crdt4j.error.CorruptDataException} that names the file and the offset. If the disk is full or fails, the update that
- * meets this throws an {@link UncheckedIOException}, and the replica changes nothing any more until it is opened again: what is on the disk
- * is whole.
+ * <p>Each record has a checksum. If a power failure damaged the end of the journal, it is read up to the damage; the {@linkplain #report()
+ * report} gives the position, and the replica continues under its next {@linkplain org.crdt4j.causality.ReplicaId#nextIncarnation
+ * incarnation}. Damage elsewhere causes a {@link org.crdt4j.error.CorruptDataException} with file and offset. If the disk is full or fails,
+ * the update throws an {@link UncheckedIOException}, and the replica refuses changes until it is reopened; the stored data stays intact.
  *
- * <p>Updates of several threads share what it costs to reach the disk (group commit). Opening takes O(what is stored), and so does a
- * snapshot, but updates go on meanwhile; an update takes O(its bytes). {@link #force} may be called by several threads at once, all else by one at a time.
+ * <p>Concurrent updates share one flush to the disk (group commit). Opening and snapshots take O(stored data), and updates continue during a
+ * snapshot; an update takes O(its bytes). Only {@link #force} may be called by several threads at once.
  */
 public final class DurableStorage implements Storage {
 
@@ -70,9 +68,9 @@ public final class DurableStorage implements Storage {
     /**
      * Opens a directory whose contents survive even the loss of power.
      *
-     * @param directory where the replica is kept; made if it is not there
+     * @param directory the directory of the replica; created if it does not exist
      * @return the storage, for one replica
-     * @throws org.crdt4j.error.CorruptDataException if what is there is damaged, other than at the end of the journal
+     * @throws org.crdt4j.error.CorruptDataException if the stored data is damaged, other than at the end of the journal
      * @throws IllegalStateException if the directory is in use
      * @throws UncheckedIOException if it cannot be read or written
      */
@@ -83,10 +81,10 @@ public final class DurableStorage implements Storage {
     /**
      * Opens a directory.
      *
-     * @param directory where the replica is kept; made if it is not there
+     * @param directory the directory of the replica; created if it does not exist
      * @param durability what an update survives
      * @return the storage, for one replica
-     * @throws org.crdt4j.error.CorruptDataException if what is there is damaged, other than at the end of the journal
+     * @throws org.crdt4j.error.CorruptDataException if the stored data is damaged, other than at the end of the journal
      * @throws IllegalStateException if the directory is in use
      * @throws UncheckedIOException if it cannot be read or written
      */
@@ -110,12 +108,12 @@ public final class DurableStorage implements Storage {
     }
 
     /**
-     * Makes a directory usable again that {@link #open(Path)} refuses because of damage. Of a damaged journal it keeps the records before the damage, and
-     * gives up what follows; the replica then goes on under its next incarnation. If the snapshot is damaged, everything is given up, and the next replica is a
-     * new one. In both cases what peers have comes back from them, and the damaged files stay beside as copies. Prefer a backup that has more.
+     * Repairs a directory that {@link #open(Path)} refuses as damaged. A damaged journal is truncated before the damage, and the replica
+     * continues under its next incarnation. If the snapshot is damaged, all data is discarded, and the next replica is a new one. In both
+     * cases copies of the damaged files are kept, and the replica recovers from its peers what they have. Prefer a more complete backup.
      *
      * @param directory where the replica is kept; no replica may have it open
-     * @return what was kept and given up; empty if nothing is damaged, and then nothing was changed
+     * @return what was kept and discarded; empty if nothing was damaged or changed
      * @throws org.crdt4j.error.CorruptDataException if a file is missing: that cannot be repaired
      * @throws IllegalStateException if the directory is in use
      * @throws UncheckedIOException if it cannot be read or written
@@ -331,7 +329,7 @@ public final class DurableStorage implements Storage {
     private UncheckedIOException failed(IOException failure) {
         return new UncheckedIOException(
                 "the storage in " + directory + " could not be written (" + Failures.reason(failure)
-                        + "): see to the disk, then open the replica again",
+                        + "): check the disk, then open the replica again",
                 failure);
     }
 
@@ -447,7 +445,7 @@ public final class DurableStorage implements Storage {
         }
     }
 
-    /** Closes the files, after noting that nothing is lacking. Closing twice does no harm. */
+    /** Records a clean shutdown and closes the files. Further calls do nothing. */
     @Override
     public void close() {
         if (closed) {

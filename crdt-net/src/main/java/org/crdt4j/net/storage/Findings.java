@@ -22,7 +22,7 @@ final class Findings {
             LOGGER.log(
                     Level.WARNING,
                     "{0} was in use when the machine stopped, or its files were changed since, or it was on another"
-                            + " machine. So this may be an earlier state that was put back: its replica keeps the data"
+                            + " machine. So this may be a restored earlier state: its replica keeps the data"
                             + " and takes a new identity",
                     directory);
         }

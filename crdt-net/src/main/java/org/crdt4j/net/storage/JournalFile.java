@@ -86,15 +86,16 @@ final class JournalFile implements Closeable {
 
     static CorruptDataException damaged(Path file, long offset, String reason) {
         return new CorruptDataException("the storage is damaged in " + file + " at byte " + offset + ": " + reason
-                + "; put back a copy of the directory and open it under a later incarnation, or begin with an empty"
-                + " one; what peers have comes back from them");
+                + "; restore a backup and open it under a later incarnation, or start with an empty"
+                + " directory; the replica then catches up from its peers");
     }
 
     /** The same for a journal, of which the part before the damage can be kept. */
     static CorruptDataException damagedRecord(Path file, long offset, String reason) {
-        return new CorruptDataException("the storage is damaged in " + file + " at byte " + offset + ": " + reason
-                + "; put back a copy of the directory and open it under a later incarnation, or keep what stands before"
-                + " the damage (crdt repair DIR, or DurableStorage.repair); what peers have comes back from them");
+        return new CorruptDataException(
+                "the storage is damaged in " + file + " at byte " + offset + ": " + reason
+                        + "; restore a backup and open it under a later incarnation, or keep the records before"
+                        + " the damage (crdt repair DIR, or DurableStorage.repair); the replica then catches up from its peers");
     }
 
     Path file() {

@@ -5,23 +5,23 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * What {@link DurableStorage#repair} has kept and given up.
+ * What {@link DurableStorage#repair} kept and discarded.
  *
  * @param file the file that was damaged: the journal, or the snapshot
  * @param offset where the damage begins, in bytes; 0 if that is not known
- * @param keptRecords how many records before the damage were kept, besides the snapshot
- * @param lostRecords how many whole records behind the damage were given up: they build on what is damaged. The damaged ones come on top
+ * @param keptRecords how many records before the damage were kept, in addition to the snapshot
+ * @param lostRecords how many intact records after the damage were discarded, since they depend on damaged ones
  * @param original a copy of the damaged file, which the storage does not need
  */
 public record RepairReport(Path file, long offset, long keptRecords, long lostRecords, Path original) {
 
     /**
-     * Checks that all is there.
+     * Refuses null.
      *
      * @param file the journal that was damaged
      * @param offset where the damage begins, in bytes
      * @param keptRecords how many records before the damage were kept
-     * @param lostRecords how many whole records behind the damage were given up
+     * @param lostRecords how many intact records after the damage were discarded
      * @param original a copy of the damaged journal
      */
     public RepairReport {
@@ -30,10 +30,10 @@ public record RepairReport(Path file, long offset, long keptRecords, long lostRe
     }
 
     /**
-     * Whether the snapshot was kept. If not, everything was given up: the directory is empty but for copies of the damaged files, and the next replica that is
-     * opened with it is a new one, which gets from its peers what they have.
+     * Returns whether the snapshot was kept. If not, the directory holds only copies of the damaged files, and the next replica starts empty
+     * and gets its data from peers.
      *
-     * @return whether it was whole
+     * @return whether the snapshot was intact
      */
     public boolean isSnapshotKept() {
         return !String.valueOf(file.getFileName()).startsWith("snapshot-");

@@ -8,40 +8,40 @@ import java.util.Optional;
 /**
  * What was found when a storage was opened.
  *
- * @param cleanlyClosed whether it was closed the last time, or is new; else its process ended without that
+ * @param cleanlyClosed whether it was closed the last time, or is new; false after a crash
  * @param records how many records there are after the snapshot
- * @param copied whether this is a copy of the directory, so that the replica may go on elsewhere under its identity
- * @param damagedTail the end of the journal that was given up, if there is one
+ * @param copied whether this is a copy of the directory, whose original may still be in use
+ * @param damagedTail the end of the journal that was discarded, if there is one
  */
 public record StorageReport(boolean cleanlyClosed, long records, boolean copied, Optional<DamagedTail> damagedTail) {
 
     /**
-     * Checks that there is an answer to each question.
+     * Refuses null.
      *
      * @param cleanlyClosed whether it was closed the last time, or is new
      * @param records how many records there are after the snapshot
      * @param copied whether this is a copy of the directory
-     * @param damagedTail the end of the journal that was given up, if there is one
+     * @param damagedTail the end of the journal that was discarded, if there is one
      */
     public StorageReport {
         Objects.requireNonNull(damagedTail, "damagedTail");
     }
 
     /**
-     * Bytes at the end of a journal that are no whole record: one was being written when the power failed or the disk was full, or the
+     * Bytes at the end of a journal that are not a complete record: one was being written when the power failed or the disk was full, or the
      * last one was damaged later.
      *
      * @param file the journal
-     * @param offset where it stops making sense, in bytes
+     * @param offset where the damage begins, in bytes
      * @param reason what is wrong there
      */
     public record DamagedTail(Path file, long offset, String reason) {
 
         /**
-         * Checks that all is there.
+         * Refuses null.
          *
          * @param file the journal
-         * @param offset where it stops making sense, in bytes
+         * @param offset where the damage begins, in bytes
          * @param reason what is wrong there
          */
         public DamagedTail {
