@@ -57,6 +57,7 @@ final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>
         if (!document.isNews(content)) {
             return null;
         }
+        Effort.check(document, content, update);
         received = content;
         prepared = new Encoded(update);
         return prepared;

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs;
 
 import java.util.Objects;
+import org.crdt4j.error.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
 /** Places items where every Yjs peer places them: between the neighbours that their authors saw. */
@@ -9,6 +10,9 @@ final class Placing {
 
     private final Store store;
     private long steps;
+
+    /** Lowered only in a copy that is discarded, see {@link Effort}. */
+    long mostSteps = Long.MAX_VALUE;
 
     Placing(Store store) {
         this.store = store;
@@ -174,6 +178,9 @@ final class Placing {
     private @Nullable Item amongOthers(Item item, @Nullable Item first, @Nullable Item right) {
         Item left = first;
         Item other = left != null ? left.right : item.parent().first(item.key);
+        if (steps > mostSteps) {
+            throw new LimitExceededException("too many concurrent insertions at the same position");
+        }
         long begin = ++steps;
         long open = begin; // items passed from here on may still end up to the right of this one
         for (; other != null && other != right; other = other.right) {

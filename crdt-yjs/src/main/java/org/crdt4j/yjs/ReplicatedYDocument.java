@@ -138,7 +138,7 @@ public final class ReplicatedYDocument {
      * @param update the update, in version 1 of the format
      * @return whether it contained anything new
      * @throws org.crdt4j.error.CorruptDataException if it is invalid; nothing has changed
-     * @throws org.crdt4j.error.LimitExceededException if it is too large, or if it depends on missing updates and too many already wait;
+     * @throws org.crdt4j.error.LimitExceededException if it is too large, would take too long, or depends on missing updates while too many wait;
      * nothing has changed
      */
     public boolean apply(byte[] update) {

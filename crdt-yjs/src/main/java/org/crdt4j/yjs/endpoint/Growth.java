@@ -8,7 +8,7 @@ import org.crdt4j.yjs.wire.ByteInput;
 /** Limits how much browsers add to a document. Thread-safe. */
 final class Growth {
 
-    /* Placing the insertions of many clients at one position takes quadratic time. */
+    /* Each client stays in the state vector, which every browser receives when it connects. */
     private static final int MOST_WRITERS = 1_000;
 
     /* Measuring encodes the document, so it is repeated only when the limit may be exceeded by this fraction. */

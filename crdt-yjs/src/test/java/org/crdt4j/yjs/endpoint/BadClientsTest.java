@@ -102,6 +102,30 @@ final class BadClientsTest {
         assertEquals("", ann.text());
     }
 
+    /* Each item of the second client is compared with all items of the first. */
+    private static byte[] atOnePosition(int client, int clock, int items) {
+        ByteOutput update =
+                new ByteOutput().number(1).number(items).number(client).number(clock);
+        for (int i = 0; i < items; i++) {
+            update.octet(4).number(1).string("t").string("x");
+        }
+        return Messages.sync(Messages.UPDATE, update.number(0).toBytes());
+    }
+
+    @Test
+    void updateThatTakesQuadraticTime_isRefused_evenIfItWaitsFirst() {
+        YEndpoint<String> usual = new YEndpoint<>(replica, (document, user) -> YAccess.WRITE);
+        Browser forger = Browser.open(usual, "other", "eve");
+        forger.session().receive(atOnePosition(1, 0, 8_000));
+        forger.session().receive(atOnePosition(2, 1, 8_000));
+        assertEquals(0, forger.closeCode);
+        forger.session().receive(atOnePosition(2, 0, 1));
+        assertEquals(YSession.TOO_LARGE, forger.closeCode);
+        int length = ReplicatedYDocument.of(replica, "other")
+                .read(document -> document.text("t").length());
+        assertEquals(8_000, length);
+    }
+
     @Test
     void deeplyNestedValues_areRefused() {
         ByteOutput update = new ByteOutput().number(1).number(1).number(5).number(0);
