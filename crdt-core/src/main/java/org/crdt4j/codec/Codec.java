@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -147,6 +148,22 @@ public final class Codec {
                 .sorted(Comparator.comparingInt(KnownClass::id))
                 .map(known -> known.id() + " " + known.describe())
                 .toList();
+    }
+
+    /**
+     * Returns the fields of the registered plain classes in the order in which they are stored, as "Class.field" before any renaming that a history
+     * declares. A storage keeps this order, so that an undeclared renaming is refused instead of swapping values.
+     *
+     * @return the fields by the id of their class
+     */
+    public Map<Integer, List<String>> fieldOrders() {
+        Map<Integer, List<String>> orders = new TreeMap<>();
+        for (KnownClass known : classes.registered()) {
+            if (known instanceof PlainClass plain) {
+                orders.put(plain.id(), plain.firstNames());
+            }
+        }
+        return orders;
     }
 
     /**

@@ -2,17 +2,19 @@
 package org.crdt4j.codec;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.crdt4j.codec.kryo.PlainObjects;
 import org.jspecify.annotations.Nullable;
 
-/** A plain class, stored field by field with Kryo. */
-record PlainClass(int id, Class<?> type, PlainObjects objects) implements KnownClass {
+/** A plain class, stored field by field with Kryo; {@code firstNames} are the fields in that order, as they were first named. */
+record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firstNames) implements KnownClass {
 
     static PlainClass of(Class<?> type, int id, @Nullable ClassHistory history) {
         if (history == null) {
-            return new PlainClass(id, type, PlainObjects.of(type, name -> name));
+            PlainObjects objects = PlainObjects.of(type, name -> name);
+            return new PlainClass(id, type, objects, objects.fieldNames());
         }
         Map<String, String> firstNames = new HashMap<>();
         for (ClassHistory.Part part : history.parts()) {
@@ -27,7 +29,11 @@ record PlainClass(int id, Class<?> type, PlainObjects objects) implements KnownC
             throw new IllegalArgumentException(type.getName() + " has the fields " + objects.fieldNames()
                     + ", but its history leads to " + history + ": add what was renamed to the end of the history");
         }
-        return new PlainClass(id, type, objects);
+        return new PlainClass(
+                id,
+                type,
+                objects,
+                objects.fieldNames().stream().map(firstNames::get).toList());
     }
 
     @Override

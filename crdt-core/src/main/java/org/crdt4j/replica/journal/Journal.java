@@ -19,6 +19,7 @@ public final class Journal {
     private static final long MIN_RECORD_BYTES = 1 << 20;
 
     private final JournalStorage storage;
+    private final FieldOrders fieldOrders = new FieldOrders();
     private long recordBytes;
     private long snapshotBytes;
     private volatile @Nullable Checkpoint checkpoint;
@@ -107,6 +108,10 @@ public final class Journal {
         return failure;
     }
 
+    FieldOrders fieldOrders() {
+        return fieldOrders;
+    }
+
     /** Goes on with what the storage had when it was opened. */
     void resume(long snapshotSize, long recordsSize) {
         snapshotBytes = snapshotSize;
@@ -126,9 +131,15 @@ public final class Journal {
         if (storage.keepsNothing()) {
             return true;
         }
-        Checkpoint current = checkpoint == null ? new Checkpoint(state) : checkpoint;
+        Checkpoint current = checkpoint == null ? begin(state) : checkpoint;
         checkpoint = current;
         return keep(current, portion(current));
+    }
+
+    private Checkpoint begin(ReplicaState state) {
+        Checkpoint begun = new Checkpoint(state);
+        fieldOrders.records(state.codec()).forEach(begun::add);
+        return begun;
     }
 
     /**

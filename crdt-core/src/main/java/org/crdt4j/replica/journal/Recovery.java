@@ -191,9 +191,12 @@ public final class Recovery {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
         ReplicaId before = stored.isPresent() ? restore(stored.get(), storage, journal) : state.id();
         boolean mine = stored.isPresent() && before.equals(state.id());
+        List<byte[]> newClasses =
+                storage.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
         if (mine) {
             state.reopen();
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
+            newClasses.forEach(record -> journal.append(() -> record));
         } else {
             journal.beginAnew(state);
         }
@@ -204,7 +207,7 @@ public final class Recovery {
     private ReplicaId restore(SnapshotReader stored, JournalStorage storage, Journal journal) {
         ReplicaId before;
         try (SnapshotReader snapshot = stored) {
-            before = restore(snapshot);
+            before = restore(snapshot, journal.fieldOrders());
         } catch (CorruptDataException damage) {
             throw damaged(SNAPSHOT, damage);
         }
@@ -215,7 +218,7 @@ public final class Recovery {
             records[0]++;
             recordBytes[0] += record.length;
             try {
-                restoreRecord(record, mine);
+                restoreRecord(record, mine, journal.fieldOrders());
             } catch (CorruptDataException damage) {
                 throw damaged("record " + records[0] + " of " + count(storage), damage);
             }
@@ -227,7 +230,7 @@ public final class Recovery {
     }
 
     /* the objects come before the version: what it covers and an object does not have would count as removed */
-    private ReplicaId restore(SnapshotReader snapshot) {
+    private ReplicaId restore(SnapshotReader snapshot, FieldOrders fieldOrders) {
         Head head = head(state.codec(), snapshot);
         boolean mine = head.id.equals(state.id());
         List<byte[]> meanwhile = new ArrayList<>();
@@ -257,7 +260,7 @@ public final class Recovery {
                     end.objects + " objects are declared, but there are " + objects + ", or more behind them");
         }
         restore(head.mark, mine);
-        meanwhile.forEach(record -> restoreRecord(record, mine));
+        meanwhile.forEach(record -> restoreRecord(record, mine, fieldOrders));
         state.raiseFloor(state.floor().join(end.floor));
         state.received().emptiedBy(end.emptiedBy);
         end.events.forEach(state.atomicEvents()::add);
@@ -276,7 +279,7 @@ public final class Recovery {
                 : object;
     }
 
-    private void restoreRecord(byte[] record, boolean mine) {
+    private void restoreRecord(byte[] record, boolean mine, FieldOrders fieldOrders) {
         Message message = state.codec().decode(MessageFormat.INSTANCE, record);
         if (message instanceof Message.Mark mark) {
             if (mine && mark.lastEvent() != state.lastEvent()) {
@@ -284,7 +287,7 @@ public final class Recovery {
                         "own event " + mark.lastEvent() + " was made, the last one here is " + state.lastEvent());
             }
             restore(mark, mine);
-        } else {
+        } else if (!fieldOrders.restore(message, state.codec())) {
             synchronizer.restore(message);
         }
     }

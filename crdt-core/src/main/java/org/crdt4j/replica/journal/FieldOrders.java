@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.journal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.objects.KeptMessages;
+import org.crdt4j.set.Elements;
+import org.crdt4j.set.GrowOnlySet;
+
+/**
+ * The order in which a storage has the fields of plain classes. It follows from their names, and the values have no names: so after an undeclared renaming,
+ * fields of one type would silently get each other's values. Guarded by the replica's lock.
+ */
+final class FieldOrders {
+
+    /* The record of a class is a row without events, which the first release reads and ignores. Its elements are "id position name". */
+    private static final String OBJECT = "\u0000fields";
+
+    private final Map<Integer, List<String>> stored = new TreeMap<>();
+
+    /** Takes a stored message; returns false if it is about something else. */
+    boolean restore(Message message, Codec codec) {
+        if (!(message instanceof Message.Rows rows
+                && rows.rows().size() == 1
+                && rows.rows().get(0).name().equals(OBJECT)
+                && rows.rows().get(0).clock().isEmpty())) {
+            return false;
+        }
+        Map<Integer, String> names = new TreeMap<>();
+        int id = 0;
+        for (Object element :
+                codec.decode(Elements.format(), rows.rows().get(0).content()).all()) {
+            String text = String.valueOf(element);
+            if (!text.matches("[0-9]{1,10} [0-9]{1,9} .+")) {
+                throw WireInput.corrupt("the name of a field without its position");
+            }
+            String[] words = text.split(" ", 3);
+            id = (int) Long.parseLong(words[0]);
+            names.put(Integer.valueOf(words[1]), words[2]);
+        }
+        stored.put(id, List.copyOf(names.values()));
+        return true;
+    }
+
+    /**
+     * Takes the classes of a codec, after all that was stored.
+     *
+     * @return the records of those that the storage does not have yet
+     * @throws IncompatibleTypeException if a field has moved
+     */
+    List<byte[]> adopt(Codec codec) {
+        List<byte[]> records = new ArrayList<>();
+        codec.fieldOrders().forEach((id, fields) -> {
+            List<String> before = stored.getOrDefault(id, List.of());
+            if (before.size() == fields.size()) {
+                checkPositions(id, before, fields);
+            }
+            /* values of a class with more or fewer fields cannot be read, and stay as they are for a rollback */
+            if (fields.size() > 1 && !before.equals(fields) && (before.isEmpty() || before.size() == fields.size())) {
+                stored.put(id, fields);
+                records.add(record(id, fields, codec));
+            }
+        });
+        return records;
+    }
+
+    private static void checkPositions(int id, List<String> before, List<String> fields) {
+        List<String> then = withoutClasses(before);
+        List<String> now = withoutClasses(fields);
+        for (int position = 0; position < now.size(); position++) {
+            if (!now.get(position).equals(then.get(position)) && then.contains(now.get(position))) {
+                String start = before.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
+                throw new IncompatibleTypeException("the storage has the fields of class " + id + " in the order "
+                        + before
+                        + ", and they would be read as " + fields
+                        + ", with swapped values. Nothing was changed: declare what was renamed,"
+                        + " by register(type, " + id + ", ClassHistory.start(" + start + ").renamed(from, to))");
+            }
+        }
+    }
+
+    private static List<String> withoutClasses(List<String> fields) {
+        return fields.stream()
+                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .toList();
+    }
+
+    /** The records of all classes, also of those that are not registered now. */
+    List<byte[]> records(Codec codec) {
+        return stored.entrySet().stream()
+                .map(each -> record(each.getKey(), each.getValue(), codec))
+                .toList();
+    }
+
+    private static byte[] record(int id, List<String> fields, Codec codec) {
+        List<String> elements = new ArrayList<>();
+        fields.forEach(name -> elements.add(id + " " + elements.size() + " " + name));
+        byte[] content = codec.plain().encode(Elements.format(), Elements.copyOf(elements));
+        Message.Row row = new Message.Row(
+                OBJECT, GrowOnlySet.type().name(), VersionVector.empty(), CausalContext.empty(), content);
+        return codec.encode(
+                MessageFormat.INSTANCE, KeptMessages.rows(KeptMessages.NO_ANSWER, row, VersionVector.empty()));
+    }
+}
