@@ -15,19 +15,19 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
-/** Which objects were changed together, so that an answer brings them together. Not thread-safe. */
+/** Records which objects were changed together, so that an answer sends them in one message. Not thread-safe. */
 public final class AtomicEvents {
 
-    /* Whoever lacks an event lacks every later one of the same origin. So of the events of one origin on the same objects only the
-     * latest is kept. There can still be as many as there are groups of objects; beyond the limit the one that is oldest here is
-     * forgotten, and what it joined may come in two messages to a peer that still lacks it. */
+    /* A peer that lacks an event also lacks all later events of that origin. So only the latest event is kept for each origin and group
+     * of objects. If there are more groups than the limit, the oldest is dropped; a peer that still lacks its event may then receive its
+     * objects in separate messages. */
 
     public static final int MAX_EVENTS = 1 << 16;
 
     /**
      * An event on several objects.
      *
-     * @param origin whose event
+     * @param origin the replica that made it
      * @param last its last number
      * @param names the objects, sorted
      */
@@ -38,7 +38,7 @@ public final class AtomicEvents {
         }
     }
 
-    /* The objects that an origin changes together. Each transaction looks for its group, so the hash is computed once. */
+    /* The objects that an origin changes together. Each transaction looks up its group, so the hash is cached. */
     private static final class Group {
 
         private final ReplicaId origin;
@@ -65,7 +65,7 @@ public final class AtomicEvents {
         }
     }
 
-    /** Objects that have to travel in one message, and why. */
+    /** Objects that must be sent in one message, and the events that link them. */
     public record Unit(Set<String> names, Set<Event> events) {}
 
     private final int maxEvents;
@@ -113,7 +113,7 @@ public final class AtomicEvents {
         }
     }
 
-    /** What has to reach a peer at a version together with an object: what was changed with it, and so on from there. */
+    /** Returns the objects that a peer at this version must receive with an object: those changed with it, transitively. */
     public Unit unit(String name, VersionVector seen) {
         Unit unit = new Unit(new LinkedHashSet<>(), new LinkedHashSet<>());
         Deque<String> open = new ArrayDeque<>(List.of(name));

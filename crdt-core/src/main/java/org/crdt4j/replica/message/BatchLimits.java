@@ -4,16 +4,16 @@ package org.crdt4j.replica.message;
 import org.crdt4j.codec.Codec;
 
 /**
- * In what portions replicas talk. What they are changes the number and size of messages, never the outcome.
+ * The size limits for batching. They affect the number and size of messages, never the result.
  *
- * @param rowBytes how many bytes of rows make a message full
- * @param namesPerRange how many names have one fingerprint in a scan
- * @param wholeDots objects with more dots than this are sent as what the peer lacks, instead of whole
- * @param listedRuns if the dots that are left out of such a row are more runs than this, they are summarised instead of listed
- * @param toldOrigins a version of events of more replicas than this is told only to those who have another one
- * @param partBytes an object that takes more bytes than this is sent and kept in parts
- * @param partDots how many dots a part has at most
- * @param recentEvents how many of the latest events are kept as they were pushed, for peers that have missed a few
+ * @param rowBytes the bytes of rows after which a message is full
+ * @param namesPerRange the number of names per fingerprint in a scan
+ * @param wholeDots an object with more dots is sent as the part that the peer lacks, not whole
+ * @param listedRuns if the dots left out of such a row form more runs, they are summarised instead of listed
+ * @param toldOrigins a version with more origins is sent only to peers whose version differs
+ * @param partBytes a larger object is sent and stored in parts
+ * @param partDots the maximum number of dots in a part
+ * @param recentEvents the number of recent pushes that are kept for peers that have missed a few
  */
 public record BatchLimits(
         int rowBytes,
@@ -43,17 +43,17 @@ public record BatchLimits(
                 STANDARD.recentEvents);
     }
 
-    /** For the content of a part: around it there has to be room in a message. */
+    /** Returns a codec for the content of a part, with a limit that leaves room for the enclosing message. */
     public Codec partCodec(Codec codec) {
         return codec.plain().upTo(Math.min(partBytes, codec.limits().maxMessageBytes() / 4));
     }
 
-    /** The same with smaller parts. */
+    /** Returns a copy with other limits for parts. */
     public BatchLimits withParts(int bytes, int dots) {
         return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedRuns, toldOrigins, bytes, dots, recentEvents);
     }
 
-    /** The same with fewer events that can be sent again. */
+    /** Returns a copy that keeps another number of recent events. */
     public BatchLimits withRecentEvents(int events) {
         return new BatchLimits(
                 rowBytes, namesPerRange, wholeDots, listedRuns, toldOrigins, partBytes, partDots, events);

@@ -16,16 +16,17 @@ import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of dots in a few cells, from which whoever has nearly the same set finds out what is different. So its size depends on the
- * difference, however many dots there are.
+ * A compact summary of a set of dots, from which a replica with nearly the same set computes the difference. Its size depends on the
+ * difference, not on the number of dots.
  *
  * <p>An invertible Bloom lookup table, see Eppstein, Goodrich, Uyeda, Varghese, "What's the difference? Efficient set reconciliation without
  * prior context", 2011.
  */
 public final class DotSummary {
 
-    /* Each dot is added, by exclusive or, to one cell of each quarter. What both sets have cancels out when one summary is taken from
-     * the other. A cell with one dot left shows it, for its check fits; taken out of its other cells, it leaves others alone there. */
+    /* Each dot is added by exclusive or to one cell in each quarter. Dots in both sets cancel out when the summaries are subtracted. A
+     * cell with one remaining dot is recognised by its checksum; removing that dot from its other cells can leave further cells with one
+     * dot. */
 
     private static final int PARTS = 4;
     private static final int MAX_CELLS = 1 << 16;
@@ -69,12 +70,12 @@ public final class DotSummary {
     }
 
     /**
-     * A row with a summary in place of the dots that it leaves out, if a list of them had many runs, as after many removals.
+     * Replaces the list of dots that a row leaves out with a summary if the list has many runs, as it does after many removals.
      *
      * @param row lists them
      * @param peerSaw the version for which the row was made
-     * @param listedRuns how many runs are listed
-     * @param dots gives the live dots of the object
+     * @param listedRuns the maximum number of runs to list
+     * @param dots supplies the live dots of the object
      */
     public static Message.Row shorten(
             Message.Row row, VersionVector peerSaw, int listedRuns, Consumer<DotConsumer> dots) {
@@ -83,7 +84,7 @@ public final class DotSummary {
         if (runs[0] <= listedRuns) {
             return row;
         }
-        /* How much differs is not known here; as a rule it is no more than what the peer lacks. A run takes 3 bytes or so, a cell 9. */
+        /* The size of the difference is unknown, but usually at most what the peer lacks. A run takes about 3 bytes, a cell 9. */
         long[] lacking = {LEAST_CELLS};
         row.clock().forEach((origin, event) -> lacking[0] += 2 * Math.max(0, event - peerSaw.get(origin)));
         int cells = (int) Math.min(lacking[0], Math.max(1, runs[0] / 8));
@@ -91,12 +92,12 @@ public final class DotSummary {
     }
 
     /**
-     * A row with the dots listed that a summary stands for: all that the peer has seen, but for those that differ from what is here.
+     * Replaces the summary of a row with the dots that it stands for: all dots that the peer has seen, except those that differ.
      *
-     * @param row has a summary
+     * @param row a row with a summary
      * @param seen the version for which the row was made
-     * @param dots gives the live dots of the object here
-     * @return the row; null if there is too much difference
+     * @param dots supplies the live dots of the local object
+     * @return the row; null if the difference is too large
      */
     public static Message.@Nullable Row resolve(Message.Row row, VersionVector seen, Consumer<DotConsumer> dots) {
         DotSummary summary = row.summary();
@@ -106,11 +107,11 @@ public final class DotSummary {
     }
 
     /**
-     * A summary of some dots, as far as a version covers them.
+     * Summarises the dots that a version covers.
      *
-     * @param cells about how many cells; three of four dots that differ can be told with one
+     * @param cells the approximate number of cells; four cells can resolve about three differing dots
      * @param seen the version
-     * @param dots gives the dots
+     * @param dots supplies the dots
      */
     public static DotSummary of(int cells, VersionVector seen, Consumer<DotConsumer> dots) {
         DotSummary summary = new DotSummary(Math.min(MAX_CELLS, (cells + PARTS - 1) / PARTS * PARTS));
@@ -125,7 +126,7 @@ public final class DotSummary {
         return summary;
     }
 
-    /* there are few; the object that stood for a replica last will do so again */
+    /* there are few replicas, and each is usually represented by the same instance */
     private static int indexOf(ReplicaId[] known, ReplicaId origin) {
         for (int index = 0; index < known.length; index++) {
             if (known[index] == origin) {
@@ -160,11 +161,11 @@ public final class DotSummary {
     }
 
     /**
-     * What only one of two sets has.
+     * Returns the dots that are in only one of two sets.
      *
      * @param seen the version that was summarised
-     * @param dots gives the other set
-     * @return the dots that differ; null if they are too many to be told
+     * @param dots supplies the other set
+     * @return the dots that differ; null if there are too many to resolve
      */
     @Nullable
     public CausalContext difference(VersionVector seen, Consumer<DotConsumer> dots) {
@@ -177,7 +178,7 @@ public final class DotSummary {
         return rest.takeApart(seen.origins());
     }
 
-    /* Each dot that is taken out may leave another one alone. What a damaged summary shows never ends, so there is a limit. */
+    /* Removing a dot may isolate another. A corrupt summary could do so forever, so the steps are limited. */
     private @Nullable CausalContext takeApart(List<ReplicaId> known) {
         MutableCausalContext found = new MutableCausalContext();
         int left = checks.length;

@@ -7,22 +7,22 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 
 /**
- * The events that a replica has beyond its version, as a {@link Message.Pull} says them. Some have taken effect. Others wait for an event before
- * them on the same object, see {@link ProtocolLevel#GAPS}.
+ * Encodes the events that a replica has beyond its version, for a {@link Message.Pull}. Some were applied. Others wait for an earlier event on
+ * the same object, see {@link ProtocolLevel#GAPS}.
  */
 public final class EventsAhead {
 
-    /* The first release has one context for all of them. So those that wait are in it twice: the second time as events of a replica that does not exist,
-     * whose incarnation is counted from the greatest one down. A peer that does not know this passes over them. */
+    /* The first release has one context for both kinds. So waiting events are listed twice, the second time under a fictitious replica whose
+     * incarnation is counted down from the maximum. Older peers ignore these entries. */
 
     private EventsAhead() {}
 
     /**
-     * What to say.
+     * Returns the context to send.
      *
      * @param version the version
-     * @param effective all events that have taken effect
-     * @param waiting those that wait
+     * @param effective all applied events
+     * @param waiting the waiting events
      */
     public static CausalContext of(VersionVector version, CausalContext effective, CausalContext waiting) {
         CausalContext early = waiting.minus(effective);
@@ -32,7 +32,7 @@ public final class EventsAhead {
         return beyond.snapshot();
     }
 
-    /** Those that have taken effect, of a peer that says which ones wait. */
+    /** Returns the applied events of a peer that marks the waiting ones. */
     public static CausalContext effective(CausalContext beyond) {
         MutableCausalContext all = new MutableCausalContext();
         MutableCausalContext waiting = new MutableCausalContext();

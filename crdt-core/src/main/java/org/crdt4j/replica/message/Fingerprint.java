@@ -7,16 +7,16 @@ import static org.crdt4j.internal.SplitMix.mix;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * A 128-bit summary of a set of dots on named objects: the sum of a keyed hash of each, so the order does not matter and parts can be
- * added. Never over bytes of the application.
+ * A 128-bit summary of a set of dots on named objects. It is the sum of a keyed hash of each dot, so order does not matter and fingerprints
+ * can be added.
  *
  * @param high the upper half
  * @param low the lower half
  */
 public record Fingerprint(long high, long low) {
 
-    /* Two 64-bit sums with different finalisers (the mix of SplitMix64, with the secret as seed). It tells honest replicas apart; it is
-     * no defence against a member that forges dots on purpose. */
+    /* Two 64-bit sums with different finalisers (SplitMix64, seeded with the secret). This detects differences between honest replicas;
+     * it does not protect against a member that forges dots. */
 
     public static final Fingerprint ZERO = new Fingerprint(0, 0);
 
@@ -29,7 +29,7 @@ public record Fingerprint(long high, long low) {
         return new Fingerprint(mix(base), mix(base ^ GOLDEN));
     }
 
-    /** Of encoded bytes, where a false difference costs no more than looking at them. */
+    /** Returns the fingerprint of encoded bytes, for cases where a false difference only costs a comparison. */
     public static Fingerprint of(long secret, long object, byte[] content) {
         long high = mix(secret ^ object);
         long low = mix(high ^ GOLDEN);
@@ -48,7 +48,7 @@ public record Fingerprint(long high, long low) {
         return hash;
     }
 
-    /** In 32 hexadecimal digits. */
+    /** Returns 32 hexadecimal digits. */
     @Override
     public String toString() {
         return String.format("%016x%016x", high, low);

@@ -3,10 +3,10 @@ package org.crdt4j.replica.message;
 
 import org.crdt4j.causality.ReplicaId;
 
-/** An event as its author sends it at once, whether it is a message already or not. */
+/** A new event that its author pushes immediately, whether it is already encoded or not. */
 public interface FreshEvent {
 
-    /** Whose event. */
+    /** The replica that made it. */
     ReplicaId origin();
 
     /** Its first number. */
@@ -15,7 +15,7 @@ public interface FreshEvent {
     /** Its last number. */
     long last();
 
-    /** About how many bytes it keeps in memory. */
+    /** Its approximate size in memory, in bytes. */
     long length();
 
     /** The event as a message. */

@@ -11,35 +11,35 @@ import org.crdt4j.internal.Article;
 import org.crdt4j.replica.objects.ObjectContext;
 import org.jspecify.annotations.Nullable;
 
-/** What replicas say to each other. Transport-free: each message can be lost, doubled, late or out of order. */
+/** The messages between replicas. They work over any transport: each can be lost, duplicated, delayed or reordered. */
 public sealed interface Message {
 
     /**
-     * "This is what I have."
+     * Announces what the sender has.
      *
-     * @param version all events up to here, on every object
-     * @param fingerprint of what is visible there
+     * @param version the events that are reflected on every object
+     * @param fingerprint the fingerprint of the visible content at that version
      * @param settled whether the sender has nothing beyond its version
-     * @param reply whether it answers a digest, so that it does not provoke another
+     * @param reply whether this answers a digest, and so must not trigger another
      */
     record Digest(VersionVector version, Fingerprint fingerprint, boolean settled, boolean reply) implements Message {}
 
     /**
-     * "Have you got what I have?" Takes the place of a digest of which the version would be long; who has something else answers with its own
-     * digest. The sender has nothing beyond its version.
+     * Replaces a digest whose version would be long. A receiver with another fingerprint replies with its digest. The sender has nothing
+     * beyond its version.
      *
-     * @param fingerprint of the version, and of what is visible there
+     * @param fingerprint the fingerprint of the version and the visible content
      */
     record Check(Fingerprint fingerprint) implements Message {}
 
     /**
-     * "Tell me what I lack."
+     * Requests what the sender lacks.
      *
      * @param version all events that the sender has
-     * @param scan whether to compare everything, whatever the versions say
-     * @param list whether dots that are left out have to be listed, because a summary of them did not do
-     * @param beyond what the sender has {@link EventsAhead} its version; then it wants the few events in between as they were pushed, if they are
-     *     still kept. Null if it wants rows
+     * @param scan whether to compare all objects, regardless of the versions
+     * @param list whether dots that are left out must be listed, because their summary could not be resolved
+     * @param beyond the sender's events beyond its version, see {@link EventsAhead}; it then wants the missing pushes, if they are still kept.
+     * Null if it wants rows
      */
     record Pull(
             VersionVector version,
@@ -57,19 +57,19 @@ public sealed interface Message {
     }
 
     /**
-     * One object, as it is where the row comes from.
+     * One object, in its state at the sender.
      *
      * @param name the object
      * @param type the name of its type
-     * @param clock up to which event of each origin it reflects everything
-     * @param leftOut what the receiver may keep though it is not in the content: all live dots that it has; dots that are not live any more may
-     *     be among them if the receiver has seen their removal
+     * @param clock for each origin, the event up to which it reflects everything
+     * @param leftOut the dots that the receiver may keep although they are not in the content: its live dots, and possibly dots whose removal
+     * it has seen
      * @param content the encoded content
-     * @param summary of the live dots that are not in the content, if they are too many to be listed
-     * @param floor up to where all events are reflected on the object as well, though neither the clock nor the header may say so, see {@link
-     *     ObjectContext}; empty if the receiver knows it
+     * @param summary a summary of the live dots that are not in the content, if there are too many to list
+     * @param floor further events that are reflected on the object, although neither the clock nor the header covers them, see
+     * {@link ObjectContext}; empty if the receiver knows it
      */
-    @SuppressWarnings("ArrayRecordComponent") // rows are carriers; nobody compares them
+    @SuppressWarnings("ArrayRecordComponent") // rows are never compared
     record Row(
             String name,
             String type,
@@ -87,37 +87,37 @@ public sealed interface Message {
             return new Row(name, type, clock, leftOut, content, leftOutInShort, floor);
         }
 
-        /** The same with the dots that are left out listed. */
+        /** Returns a copy that lists the dots that are left out. */
         public Row listing(CausalContext leftOutDots) {
             return new Row(name, type, clock, leftOutDots, content, null, floor);
         }
 
-        /** The same with a floor. */
+        /** Returns a copy with a floor. */
         public Row above(VersionVector newFloor) {
             return new Row(name, type, clock, leftOut, content, summary, newFloor);
         }
 
-        /** The refusal, if the object is of another type here. */
+        /** Returns the exception for a local object of another type. */
         public IncompatibleTypeException incompatible(CrdtType<?, ?, ?> present) {
             return new IncompatibleTypeException("'" + name + "' is " + Article.with(present.name()) + " here, and "
                     + Article.with(type) + " at the peer: give one of them another name");
         }
 
-        /** The row of a push, which has a delta as content. */
+        /** Returns the row of a push, whose content is a delta. */
         public static Row fresh(String name, CrdtType<?, ?, ?> type, byte[] content) {
             return new Row(name, type.name(), VersionVector.empty(), CausalContext.empty(), content);
         }
     }
 
-    /** Names one answer to a pull. */
+    /** Identifies one answer to a pull. */
     record AnswerId(ReplicaId sender, long number) {}
 
     /**
-     * "This will be a long answer." Nothing depends on it: it is for people who wait.
+     * Announces a long answer. It is only used for progress reports.
      *
-     * @param answer which answer, or scan
+     * @param answer the answer or scan
      * @param header the sender's version when it began
-     * @param objects how many objects it is about, at least one
+     * @param objects the number of objects in it, at least one
      */
     record Outline(AnswerId answer, VersionVector header, int objects) implements Message {}
 
@@ -125,10 +125,10 @@ public sealed interface Message {
      * Some rows of an answer.
      *
      * @param answer which answer
-     * @param index which of its messages, from 0
+     * @param index the index of this message in the answer, from 0
      * @param header the sender's version when the answer began
      * @param rows the rows
-     * @param links which of them were changed together, null if the sender knows of none
+     * @param links the rows that were changed together, null if the sender knows of none
      */
     record Rows(
             AnswerId answer,
@@ -141,23 +141,23 @@ public sealed interface Message {
             this(answer, index, header, rows, null);
         }
 
-        /** The same message with other rows. */
+        /** Returns a copy with other rows. */
         public Rows with(List<Row> others) {
             return new Rows(answer, index, header, others, links);
         }
     }
 
     /**
-     * A piece of a row that is too large for one message. What the pieces of a row leave out, and what they contain, is united; then it is
-     * a row like any other. A piece changes nothing before all of them are there.
+     * A piece of a row that is too large for one message. The receiver unites the contents and the left-out dots of all pieces, and then
+     * joins the result like any other row. Until then the pieces change nothing.
      *
-     * @param whole names the row
-     * @param index which of its pieces, from 0
-     * @param total of how many pieces the row consists; 0 in all but the last one
+     * @param whole identifies the row
+     * @param index the index of this piece, from 0
+     * @param total the number of pieces; 0 in all but the last one
      * @param header the sender's version when the row was made
-     * @param row the piece: its clock covers the dots in it, that of the last piece is the object's
-     * @param closing of the last piece: the row's place in an answer, which it takes when all pieces are joined. That is {@link Rows}, or the
-     *     {@link RangeRows} of a range with this one name, without rows; null if it has none
+     * @param row the piece; its clock covers its dots, and the last piece has the clock of the object
+     * @param closing in the last piece, the place that the complete row takes in an answer: {@link Rows}, or the {@link RangeRows} of a range
+     * with only this name, without rows; null if there is none
      */
     record Piece(
             AnswerId whole,
@@ -177,22 +177,22 @@ public sealed interface Message {
     }
 
     /**
-     * Which rows of a message were changed together, from a sender that knows of any such events.
+     * The rows of a message that were changed together. Only sent if the sender knows of such events.
      *
-     * @param since the version for which the rows were chosen: to whoever has not seen that, they may be a part only
+     * @param since the version for which the rows were chosen; for a receiver below it, a group may be incomplete
      * @param events the events that the rows have in common
      */
     record AtomicGroups(VersionVector since, List<AtomicEvents.Event> events) {}
 
     /**
-     * The end of an answer: whoever has joined all of it, and had seen at least what it was made for, has everything up to the header.
+     * The end of an answer. A receiver that covers {@code since} and has joined the whole answer has all events up to the header.
      *
      * @param answer which answer
-     * @param total of how many {@link Rows} it consists
+     * @param total the number of its {@link Rows} messages
      * @param since the version for which it was made
      * @param header the sender's version when the answer began
-     * @param beyond the events beyond that version for which it was made: objects on which the receiver had everything were left out
-     * @param isRepeatable whether messages of it that were lost can be asked for {@link Again}
+     * @param beyond the receiver's events beyond that version; objects on which it had everything were left out
+     * @param isRepeatable whether lost messages can be requested {@link Again}
      */
     record Advance(
             AnswerId answer,
@@ -214,14 +214,14 @@ public sealed interface Message {
     }
 
     /**
-     * "These messages of your answer have not come."
+     * Requests the messages of an answer that were lost.
      *
      * @param answer which answer
-     * @param indexes the places of the messages in it, from 0
+     * @param indexes their indexes in the answer, from 0
      */
     record Again(AnswerId answer, List<Integer> indexes) implements Message {}
 
-    /** A fresh event. */
+    /** A pushed event. */
     sealed interface Fresh extends Message, FreshEvent {
 
         @Override
@@ -229,7 +229,7 @@ public sealed interface Message {
             return this;
         }
 
-        /** What it is on each object. */
+        /** Its part on each object. */
         List<Part> parts();
 
         @Override
@@ -241,19 +241,19 @@ public sealed interface Message {
     }
 
     /**
-     * Fresh events once more, for whoever has missed them.
+     * Pushed events that are sent again to a peer that has missed them.
      *
      * @param events the events, at least one
      */
     record Events(List<Fresh> events) implements Message {}
 
     /**
-     * A fresh event on one object.
+     * A pushed event on one object.
      *
-     * @param origin whose event
+     * @param origin the replica that made it
      * @param first its first number
      * @param last its last number
-     * @param previous the origin's event on this object before
+     * @param previous the origin's previous event on this object
      * @param row the object's name and type, and the delta as content; the clock is empty
      */
     record Push(ReplicaId origin, long first, long last, long previous, Row row) implements Fresh {
@@ -270,12 +270,12 @@ public sealed interface Message {
     }
 
     /**
-     * A fresh event on several objects, for which it is one or none.
+     * A pushed event on several objects, which is applied to all or none.
      *
-     * @param origin whose event
+     * @param origin the replica that made it
      * @param first its first number
      * @param last its last number
-     * @param parts what it is on each object, at least two
+     * @param parts its part on each object, at least two
      */
     record AtomicPush(ReplicaId origin, long first, long last, List<Part> parts) implements Fresh {
 
@@ -286,23 +286,22 @@ public sealed interface Message {
     }
 
     /**
-     * What an event is on one object.
+     * The part of an event on one object.
      *
-     * @param previous the origin's event on this object before
-     * @param last the last of its numbers that is for this object
+     * @param previous the origin's previous event on this object
+     * @param last the last event number that belongs to this object
      * @param row as in a {@link Push}
      */
     record Part(long previous, long last, Row row) {}
 
     /**
-     * A part of a scan: names from {@code low} up to, and without, {@code high}.
+     * A part of a scan: the names from {@code low} inclusive to {@code high} exclusive.
      *
      * @param answer which scan
      * @param low the first name
      * @param high the name after the last, empty for the end
      * @param header the sender's version when the scan began
-     * @param round 0 for a scan; else the objects are compared by content, of replicas that differ and should not, see {@link
-     *     Reconciliation}
+     * @param round 0 for a scan; otherwise diverged replicas compare their objects by content, see {@link Reconciliation}
      */
     record Range(AnswerId answer, String low, String high, VersionVector header, int round) {
 
@@ -316,29 +315,29 @@ public sealed interface Message {
     }
 
     /**
-     * "Of this range I have this."
+     * Announces what the sender has in a range.
      *
      * @param range the range
-     * @param floor up to where events may have left the sender's index
-     * @param fingerprint of all objects in the range
+     * @param floor the version up to which events may have left the sender's index
+     * @param fingerprint the fingerprint of all objects in the range
      */
     record RangeDigest(Range range, VersionVector floor, Fingerprint fingerprint) implements Message {}
 
     /**
-     * "Of this range I have something else: send it."
+     * Requests the objects of a range whose fingerprint differs.
      *
      * @param range the range
      */
     record RangePull(Range range) implements Message {}
 
     /**
-     * All objects of a range: what is not listed is empty as far as the sender has seen.
+     * All objects of a range. An object that is not listed is empty, as far as the sender has seen.
      *
      * @param range the range
-     * @param floor up to where events may have left the sender's index
+     * @param floor the version up to which events may have left the sender's index
      * @param seen the sender's version when it made this message
-     * @param rows the rows; some of them may be of objects outside of the range, which were changed together with others inside
-     * @param links which of them were changed together, null if the sender knows of none
+     * @param rows the rows; they may include objects outside the range that were changed together with objects inside
+     * @param links the rows that were changed together, null if the sender knows of none
      */
     record RangeRows(
             Range range,
@@ -351,7 +350,7 @@ public sealed interface Message {
             this(range, floor, seen, rows, null);
         }
 
-        /** The rows, each with the floor of all; the receiver's version may cover that anyway. */
+        /** Returns the rows, each with the common floor unless the receiver's version covers it. */
         public List<Row> rowsAbove(VersionVector version) {
             return version.covers(floor)
                     ? rows
@@ -360,16 +359,16 @@ public sealed interface Message {
     }
 
     /**
-     * What a replica keeps beside objects and messages; never sent.
+     * The data that a replica stores in addition to objects and messages; never sent.
      *
      * @param openings how often it was opened before
      * @param lastEvent the number of its last event
      * @param received all events that are reflected on every object
-     * @param floor up to where events may have left the index
+     * @param floor the version up to which events may have left the index
      */
     record Mark(long openings, long lastEvent, CausalContext received, VersionVector floor) implements Message {
 
-        /** The same for a later incarnation, which has made no event yet. */
+        /** Returns the mark for a later incarnation, which has made no event yet. */
         public Mark ofPredecessor() {
             return new Mark(openings, 0, received, floor);
         }

@@ -14,7 +14,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
-/** How messages are written: a kind, then the parts in the order of the record. */
+/** The format of messages: the kind, then the components in the order of the record. */
 public final class MessageFormat implements WireFormat<Message> {
 
     public static final MessageFormat INSTANCE = new MessageFormat();
@@ -22,7 +22,7 @@ public final class MessageFormat implements WireFormat<Message> {
     public static final WireFormat<VersionVector> VECTOR = WireFormat.versionVector();
     private static final WireFormat<CausalContext> CONTEXT = WireFormat.context();
 
-    /** How events on several objects are written. */
+    /** The format of events on several objects. */
     public static final WireFormat<List<AtomicEvents.Event>> EVENTS = new WireFormat<>() {
         @Override
         public void write(List<AtomicEvents.Event> events, WireOutput out) {
@@ -251,7 +251,7 @@ public final class MessageFormat implements WireFormat<Message> {
         return closing;
     }
 
-    /* the floors, then the message as if there were none */
+    /* writes the floors, then the message without them */
     private void writeAboveFloors(Message message, WireOutput out) {
         out.writeCount(22);
         List<VersionVector> floors = RowFloors.of(message);
@@ -287,7 +287,7 @@ public final class MessageFormat implements WireFormat<Message> {
         return new Message.Pull(version, (flags & 1) != 0, (flags & 2) != 0, beyond);
     }
 
-    /* of each row whether it has one, then the summary */
+    /* writes for each row a flag, then its summary if it has one */
     private static void writeSummaries(List<Message.Row> rows, WireOutput out) {
         for (Message.Row row : rows) {
             DotSummary summary = row.summary();

@@ -18,7 +18,7 @@ final class RowFloors {
                 : message instanceof Message.RangeRows range ? range.rows() : List.of();
     }
 
-    /** The floors of the rows, none if all are empty. */
+    /** Returns the floors of the rows, or an empty list if all are empty. */
     static List<VersionVector> of(Message message) {
         for (Message.Row row : rowsOf(message)) {
             if (!row.floor().isEmpty()) {
@@ -28,7 +28,7 @@ final class RowFloors {
         return List.of();
     }
 
-    /** The same message with other floors. */
+    /** Returns a copy of a message with other floors. */
     static Message with(Message message, List<VersionVector> floors) {
         List<Message.Row> rows = new ArrayList<>();
         for (Message.Row row : rowsOf(message)) {
@@ -39,7 +39,7 @@ final class RowFloors {
                 : ((Message.Rows) message).with(List.copyOf(rows));
     }
 
-    /* of each row its floor, if it is not that of the row before */
+    /* writes the floor of each row, unless it equals the previous one */
     static void write(List<VersionVector> floors, WireOutput out) {
         out.writeSize(floors.size());
         VersionVector before = VersionVector.empty();

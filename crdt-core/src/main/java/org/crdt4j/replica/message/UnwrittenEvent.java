@@ -7,16 +7,16 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 
 /**
- * A fresh event on one object that is written when a peer asks for it. Its values are known to be short.
+ * A new event on one object that is only encoded when a peer requests it. Its values are known to be short.
  *
  * @param <D> the kind of delta
- * @param origin whose event
+ * @param origin the replica that made it
  * @param first its first number
  * @param last its last number
- * @param previous the origin's event on this object before
+ * @param previous the origin's previous event on this object
  * @param name the object
  * @param type its type
- * @param delta what the event is on it
+ * @param delta the delta of the event
  * @param codec writes it
  */
 public record UnwrittenEvent<D extends Delta<D>>(
