@@ -29,19 +29,19 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what could not be sent, or would be refused by peers, before anything is done with it. Thread-safe.
+ * Rejects, before any change, values and updates that could not be sent or that peers would refuse. Thread-safe.
  *
- * @param codec encodes all that is sent
+ * @param codec encodes everything that is sent
  * @param clock the replica's
  * @param id the replica
- * @param object the name of the object that is to be changed
+ * @param object the name of the object to change
  */
 public record Admission(Codec codec, HybridClock clock, ReplicaId id, String object) {
 
-    /* a message has in addition to a value: names, dots, times; and the name of the object, of which a letter takes up to three bytes */
+    /* the overhead of a message for names, dots and times; the object's name adds up to three bytes per character */
     private static final int BESIDES = 512;
 
-    /* a short text has up to three bytes a letter, and a few before it */
+    /* a short text takes up to three bytes per character, and a short header */
     private static final int SHORT_TEXT = 64;
     private static final int SHORT_BYTES = 4 * SHORT_TEXT;
 
@@ -57,12 +57,12 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         }
     };
 
-    /** The same for another object. */
+    /** Returns the admission for another object. */
     public Admission of(String name) {
         return new Admission(codec, clock, id, name);
     }
 
-    /** Refuses a value that is too large, or of a class that the codec does not know. Returns whether it is surely short. */
+    /** Rejects a value that is too large or whose class the codec does not know. Returns whether it is known to be short. */
     public boolean checkValue(@Nullable Object value) {
         boolean isShort = isSurelySendable(Objects.requireNonNull(value, "value"));
         if (!isShort) {
@@ -71,7 +71,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         return isShort;
     }
 
-    /** Refuses an element, or a key, that is too large, or of a class that the codec does not know or that has no equality of its own. Returns whether it is surely short. */
+    /** Rejects an element or key that is too large, or whose class is unknown to the codec or does not define equality. Returns whether it is known to be short. */
     public boolean checkKey(@Nullable Object key) {
         boolean isShort = isSurelySendable(Objects.requireNonNull(key, "key"));
         if (!isShort) {
@@ -80,7 +80,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         return isShort;
     }
 
-    /* Whole numbers and short texts, far below the limits: most values are, and need not be encoded to find out. */
+    /* Whether a value is an integer or a short text, far below the limits. Most values are, and need not be encoded for the check. */
     private boolean isSurelySendable(Object value) {
         if (codec.limits().maxValueBytes() < SHORT_BYTES || mostBytes() < SHORT_BYTES) {
             return false;
@@ -126,7 +126,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         int length;
         try {
             length = codec.with(none).encode(format, value).length;
-        } catch (LimitExceededException other) { // that it is too deep, or has too many items
+        } catch (LimitExceededException other) { // it is too deep, or has too many items
             return new LimitExceededException("'" + object + "' cannot take this value: " + other.getMessage());
         }
         return new LimitExceededException(
@@ -136,9 +136,9 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
     }
 
     /**
-     * Refuses an update that could not be sent. What a causal object has taken and cannot send is withdrawn, and with it goes what it
-     * replaced; one without dots can give nothing back at all. So the update is tried on an empty object, and its delta, or each part of
-     * it, put into the largest message that it could need.
+     * Rejects an update that could not be sent. Withdrawing it later would lose the values that it replaced, and is impossible for a type
+     * without dots. So the update is tried on an empty object, and its delta, or each part of it, is encoded in the largest message that it
+     * could need.
      */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void checkUpdate(
             CrdtType<T, D, C> type, Consumer<? super T> mutators) {
@@ -147,7 +147,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         checkContent(type, delta);
     }
 
-    /** Refuses an operation that could not be sent, before it is made. */
+    /** Rejects an operation that could not be sent, before it is made. */
     public <O, S extends Delta<S>> void checkOperation(CrdtType<?, OperationLog<O, S>, ?> type, O operation) {
         Dot last = new Dot(id, Long.MAX_VALUE);
         Tagged<O> tagged = new Tagged<>(operation, last, VersionVector.empty(), clock.latestAcceptable());
@@ -156,7 +156,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         checkContent(type, log);
     }
 
-    /** A refusal that says which object it is about. */
+    /** Adds the name of the object to an exception. */
     public static RuntimeException named(String object, RuntimeException refusal) {
         return refusal instanceof LimitExceededException
                 ? new LimitExceededException("'" + object + "' cannot be changed like this: " + refusal.getMessage())
@@ -180,7 +180,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
                 MessageFormat.INSTANCE, new Message.Push(id, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE - 1, row));
     }
 
-    /** Refuses a time so late that no peer would take the write, nor anything after it. */
+    /** Rejects a time so late that peers would refuse the write and all later ones. */
     public void checkTime(HybridTimestamp time) {
         HybridTimestamp latest = clock.latestAcceptable();
         if (Objects.requireNonNull(time, "time").compareTo(latest) > 0) {

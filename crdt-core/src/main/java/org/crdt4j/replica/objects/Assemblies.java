@@ -28,27 +28,27 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that come in pieces and are not complete yet, beside the objects that they are about. Guarded by the replica's lock. */
+/** The incomplete rows that are arriving in pieces, kept separately from their objects. Guarded by the replica's lock. */
 public final class Assemblies {
 
-    /* Pieces change nothing until all of them are there, so it does not matter in which order they come, and if a transfer is cut off there is
-     * nothing to take back. If two peers send one large object at a time, only the one goes on that is ahead, so that memory is taken once. The
-     * answer of the other then stays incomplete, and what else it has is asked for again.
+    /* Pieces change nothing until all have arrived, so their order does not matter and an interrupted transfer needs no rollback. If two
+     * peers send the same large object, only the transfer that is ahead continues, to save memory. The other answer stays incomplete, and
+     * its remaining content is requested again.
      *
-     * A piece is kept by the storage as it comes, and the last one when the row is joined. So who replays them knows from the last piece that
-     * the row was complete. A snapshot has the pieces of what is open when it begins. */
+     * Each piece is stored when it arrives, except the last, which is stored when the row is joined. So during replay the last piece shows
+     * that the row was complete. A snapshot contains the pieces of the rows that are open when it starts. */
 
     private static final int MOST_OPEN = 16;
     private static final int MOST_PIECES = 1 << 20;
     private static final int MOST_FINISHED = 64;
 
-    /* after so many pieces of another row about the same object, without any of its own, a row counts as cut off */
+    /* a transfer counts as interrupted after this many consecutive pieces of another row for the same object */
     private static final int MOST_SILENT = 64;
 
-    /* up to here, in bytes, it does not matter if an object comes twice */
+    /* up to this size in bytes, an object may be received twice */
     private static final long LITTLE = 16 << 20;
 
-    /** Joins a row that is complete. */
+    /** Joins a complete row. */
     public interface Join {
         <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
                 ObjectEntry<T, D, C> entry,
@@ -57,13 +57,13 @@ public final class Assemblies {
                 HybridTimestamp latest,
                 VersionVector header);
 
-        /** The same for a row that cannot be read here. */
+        /** Keeps a complete row that cannot be decoded here. */
         boolean keep(ObjectEntry<?, ?, ?> entry, WholeRow row, VersionVector header, IncompatibleTypeException reason);
     }
 
     /**
-     * A row in the making. Its content has a lock of its own, since uniting takes long when a large table grows: that can be done
-     * before the replica's lock is taken.
+     * An incomplete row. Its content has its own lock, so that the slow growth of a large table can happen before the replica's lock is
+     * taken.
      */
     public static final class Open<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
@@ -78,10 +78,10 @@ public final class Assemblies {
         private int silent;
         private long bytes;
 
-        /* the numbers of pieces that were united ahead of their turn, with the latest time in each */
+        /* the indexes of the pieces that were united early, with the latest time in each */
         private final Map<Integer, HybridTimestamp> ahead = new HashMap<>();
 
-        /* the contents of pieces that cannot be read here, and why */
+        /* the contents of the pieces that cannot be decoded here, and the reason */
         private final List<byte[]> undecoded = new ArrayList<>();
         private @Nullable IncompatibleTypeException unreadable;
         private boolean hasDecoded;
@@ -94,7 +94,7 @@ public final class Assemblies {
             this.content = Assembly.of(entry.name(), entry.type(), secret);
         }
 
-        /** Unites a piece with those before it, if that is not done. Needs no other lock. */
+        /** Unites a piece with the earlier ones, unless that was done already. Needs no other lock. */
         public synchronized void unite(Message.Piece piece, Codec codec, HybridTimestamp notAfter) {
             if (!closed && !joined.get(piece.index()) && !ahead.containsKey(piece.index())) {
                 ahead.put(piece.index(), unite(piece.row(), row -> entry.decode(row, codec, notAfter)));
@@ -116,7 +116,7 @@ public final class Assemblies {
             return decoded.latestTimestamp();
         }
 
-        /* false if it was there already */
+        /* returns false for a duplicate */
         private synchronized boolean add(Message.Piece piece, Codec codec, HybridTimestamp notAfter) {
             silent = 0;
             if (joined.get(piece.index())) {
@@ -134,7 +134,7 @@ public final class Assemblies {
             return true;
         }
 
-        /* a snapshot has other pieces than there were, with the same content in all */
+        /* a snapshot divides the same content into different pieces */
         private synchronized void restore(Message.Piece piece, Codec codec) {
             content.mayRepeat();
             note(piece.row(), unite(piece.row(), row -> entry.decode(row, codec, HybridTimestamp.MAX)));
@@ -151,7 +151,7 @@ public final class Assemblies {
             return last != null && joined.cardinality() == last.total();
         }
 
-        /* the object may have come, gone, or changed since the first piece */
+        /* the object may have been created, dropped or changed since the first piece */
         private synchronized boolean joinTo(
                 ObjectEntry<?, ?, ?> present, Message.Row closing, VersionVector header, Codec codec, Join join) {
             closed = true;
@@ -171,7 +171,7 @@ public final class Assemblies {
                     : Collections.emptyIterator();
         }
 
-        /* what is left out is listed by the decoded pieces, or else by the first of the others */
+        /* the left-out dots are listed by the decoded pieces, or otherwise by the first undecoded one */
         private synchronized Iterator<Message.Row> pieces(Codec codec) {
             List<Message.Row> asTheyCame = new ArrayList<>();
             for (byte[] piece : undecoded) {
@@ -192,7 +192,7 @@ public final class Assemblies {
         this.secret = secret;
     }
 
-    /** The row to which a piece belongs, if others of it have come. */
+    /** Returns the row of a piece, if other pieces of it have arrived. */
     public Optional<Open<?, ?, ?>> begun(Message.Piece piece) {
         return Optional.ofNullable(open.get(piece.whole()));
     }
@@ -201,10 +201,10 @@ public final class Assemblies {
      * Adds a piece.
      *
      * @param piece the piece
-     * @param entry the object that it is about
-     * @param codec for the content
-     * @param notAfter the latest time that is accepted
-     * @return false if it was there before, or is not wanted now
+     * @param entry the object of the piece
+     * @param codec decodes the content
+     * @param notAfter the latest acceptable time
+     * @return false if the piece is a duplicate or is not wanted now
      */
     public boolean add(Message.Piece piece, ObjectEntry<?, ?, ?> entry, Codec codec, HybridTimestamp notAfter) {
         if (piece.index() >= MOST_PIECES) {
@@ -227,7 +227,7 @@ public final class Assemblies {
         return row;
     }
 
-    /* whether no other row about the same object is ahead, and goes on */
+    /* whether no other active transfer of the same object is ahead */
     private boolean isWelcome(Message.Piece piece, long bytes) {
         for (Map.Entry<Message.AnswerId, Open<?, ?, ?>> each : List.copyOf(open.entrySet())) {
             Open<?, ?, ?> other = each.getValue();
@@ -245,25 +245,25 @@ public final class Assemblies {
         return true;
     }
 
-    /** Adds a piece that was kept. */
+    /** Adds a piece from the storage. */
     public void restore(Message.Piece piece, ObjectEntry<?, ?, ?> entry, Codec codec) {
         Open<?, ?, ?> row = open.get(piece.whole());
         (row == null ? begin(piece, entry) : row).restore(piece, codec);
     }
 
-    /** Whether all pieces of a row are there. */
+    /** Whether all pieces of a row have arrived. */
     public boolean isComplete(Message.AnswerId whole) {
         Open<?, ?, ?> row = open.get(whole);
         return row != null && row.isComplete();
     }
 
     /**
-     * Joins a row, of which nothing is kept here any more.
+     * Joins a complete row and discards its pieces.
      *
      * @param last its last piece
-     * @param entry the object now
-     * @param header what the sender had seen
-     * @param codec for the content
+     * @param entry the current object
+     * @param header the sender's version
+     * @param codec decodes the content
      * @param join joins it
      * @return whether it was joined
      */
@@ -276,17 +276,17 @@ public final class Assemblies {
         return row != null && row.joinTo(entry, last.row(), header, codec, join);
     }
 
-    /** The last piece of a row that is complete. */
+    /** Returns the last piece of a complete row. */
     public Message.Piece last(Message.AnswerId whole) {
         return Objects.requireNonNull(Objects.requireNonNull(open.get(whole)).last);
     }
 
-    /** Forgets all rows that are not complete. */
+    /** Discards all incomplete rows. */
     public void clear() {
         open.clear();
     }
 
-    /** The pieces that are there, as a snapshot has to have them; they can be made later. */
+    /** Returns the pieces received so far, for a snapshot; they are created lazily. */
     public List<Iterator<Message.Piece>> pieces(Codec codec) {
         List<Iterator<Message.Piece>> pieces = new ArrayList<>();
         open.forEach((whole, row) -> {

@@ -22,40 +22,40 @@ import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the content of a row together from that of its pieces, in any order. Not thread-safe. */
+/** Assembles the content of a row from its pieces, in any order. Not thread-safe. */
 public abstract class Assembly<D extends Delta<D>> {
 
-    /** Adds a piece; doing that twice does no harm. */
+    /** Adds a piece; duplicates have no effect. */
     public abstract void add(D piece);
 
     /**
-     * All that was added. Nothing can be added any more.
+     * Returns the whole content. No piece can be added afterwards.
      *
-     * @param clock covers all dots of it
+     * @param clock covers all its dots
      */
     public abstract D whole(VersionVector clock);
 
-    /** Has an object begin with all that was added, if it can; see {@link org.crdt4j.crdt.CausalCrdt#begin}. */
+    /** Makes an object adopt the whole content, if it can; see {@link org.crdt4j.crdt.CausalCrdt#begin}. */
     public boolean begin(ObjectEntry<?, D, ?> entry) {
         return false;
     }
 
-    /** The fingerprint of all dots that were added, null if some may have been added twice. */
+    /** Returns the fingerprint of all added dots, null if some may have been added twice. */
     @Nullable
     public Fingerprint dots() {
         return null;
     }
 
-    /** Notes that pieces may come twice, so that dots cannot be counted one by one. */
+    /** Records that pieces may be repeated, so that dots cannot be counted one by one. */
     void mayRepeat() {}
 
     /**
-     * What was added so far, in pieces that can be made later.
+     * Returns the content so far, as lazily created pieces.
      *
      * @param name the object
      * @param type its type
      * @param clock covers all dots that were added
-     * @param leftOut what the pieces leave out
+     * @param leftOut the dots that the pieces leave out
      */
     abstract Iterator<Message.Row> pieces(
             String name,
@@ -73,7 +73,7 @@ public abstract class Assembly<D extends Delta<D>> {
                 : new OfDeltas<>(type);
     }
 
-    /** Each piece has other dots, so nothing can be gone: it is put in place. */
+    /** The pieces have disjoint dots, so none removes anything and each is added in place. */
     private static final class OfDots<S extends DotStore<S>> extends Assembly<Causal<S>> {
 
         private final CausalType<?, S, ?> type;
@@ -83,7 +83,7 @@ public abstract class Assembly<D extends Delta<D>> {
         private @Nullable Fingerprint dots = Fingerprint.ZERO;
         private S store;
 
-        /* Each slice of an object has a greater clock than the one before. Pieces with equal clocks were passed on undecoded, and may overlap. */
+        /* Each slice of an object has a greater clock than the previous one. Pieces with equal clocks were forwarded undecoded, and may overlap. */
         private final Set<Long> clockSizes = new HashSet<>();
 
         OfDots(CausalType<?, S, ?> type, long object, long secret) {
@@ -114,7 +114,7 @@ public abstract class Assembly<D extends Delta<D>> {
             dots = null;
         }
 
-        /* the type of the object is that of this */
+        /* the object has the type of this assembly */
         @SuppressWarnings("unchecked")
         @Override
         public boolean begin(ObjectEntry<?, Causal<S>, ?> entry) {
@@ -140,13 +140,13 @@ public abstract class Assembly<D extends Delta<D>> {
                 CausalContext leftOut,
                 Codec codec,
                 BatchLimits batchLimits) {
-            owner = new DotStore.Owner(); // what is handed out does not change any more
+            owner = new DotStore.Owner(); // the store that is handed out must not change any more
             Slices<S> slices = new Slices<>(type.storeFormat(), store, clock, codec, batchLimits, null);
             return LargeRow.pieces(name, type, clock, leftOut, slices, codec);
         }
     }
 
-    /** Joining copies, so only what has come of about as many pieces is joined. */
+    /** A join copies, so only parts made of about equally many pieces are joined. */
     private static final class OfDeltas<D extends Delta<D>> extends Assembly<D> {
 
         private record Joined<D>(int pieces, D content) {}

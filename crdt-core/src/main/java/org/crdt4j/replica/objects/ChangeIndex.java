@@ -11,12 +11,13 @@ import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which objects changed since a version: of each origin and object the latest event. Memory is bounded by objects, not by events.
+ * Finds the objects that changed since a version. It keeps only the latest event for each origin and object, so its size is bounded by the
+ * objects, not the events.
  */
 public final class ChangeIndex {
 
-    /* When an object changes again, its number before stays for a while. It tells nothing any more, which the object's clock says, and goes with all that
-     * are like it when there are as many of them as of the others. So noting a change takes no search. */
+    /* When an object changes again, its previous number stays as a stale entry, which the object's clock identifies. Stale entries are removed
+     * together once they are as many as the current ones. So recording a change needs no search. */
 
     private static final int FEW = 32;
 
@@ -38,7 +39,7 @@ public final class ChangeIndex {
             }
         }
 
-        /** Forgets an event; returns whether nothing is left. */
+        /** Removes an event; returns whether no event is left. */
         boolean remove(long event) {
             events.remove(event);
             if (superseded >= events.size()) {
@@ -69,12 +70,12 @@ public final class ChangeIndex {
 
     private final Map<ReplicaId, OriginEvents> byOrigin = new TreeMap<>();
 
-    /* nearly always the next event is of the same replica */
+    /* the next event nearly always has the same origin */
     private @Nullable OriginEvents recent;
 
     private int searches;
 
-    /** Notes an object's latest event of an origin, which is in its clock already, in place of the one before. */
+    /** Replaces an object's previous event of an origin with the latest one, which is already in its clock. */
     public void move(ReplicaId origin, long before, long after, ObjectEntry<?, ?, ?> entry) {
         line(origin).put(after, entry, before > 0);
     }
@@ -88,7 +89,7 @@ public final class ChangeIndex {
         return line;
     }
 
-    /** Forgets an object. */
+    /** Removes an object's event. */
     public void remove(ReplicaId origin, long event) {
         OriginEvents line = byOrigin.get(origin);
         if (line != null && line.remove(event)) {
@@ -97,7 +98,7 @@ public final class ChangeIndex {
         }
     }
 
-    /** The objects that changed since a version, each once, oldest event of the first origin first. Takes time for these objects only. */
+    /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these objects. */
     public List<ObjectEntry<?, ?, ?>> since(VersionVector seen) {
         List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>();
         int search = ++searches;
@@ -109,13 +110,13 @@ public final class ChangeIndex {
         return changed;
     }
 
-    /** The latest event of an origin that is on any object, 0 if there is none. */
+    /** Returns the latest event of an origin on any object, 0 if there is none. */
     public long last(ReplicaId origin) {
         OriginEvents line = byOrigin.get(origin);
         return line == null ? 0 : line.last();
     }
 
-    /** The object whose latest event of an origin has this number. */
+    /** Returns the object whose latest event of an origin has this number. */
     @Nullable
     public ObjectEntry<?, ?, ?> at(ReplicaId origin, long event) {
         OriginEvents line = byOrigin.get(origin);

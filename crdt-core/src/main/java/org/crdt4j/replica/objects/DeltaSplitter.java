@@ -14,7 +14,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
-/** The encoded parts of a delta without dots, which is halved until they fit. */
+/** Encodes a delta without dots in parts, by halving it until each part fits. */
 public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]> {
 
     private final CrdtType<?, D, ?> type;
@@ -24,13 +24,13 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
     private final Deque<D> left = new ArrayDeque<>();
 
     /**
-     * The parts of a delta.
+     * Creates the iterator over the parts of a delta.
      *
      * @param type its type
      * @param content the delta
-     * @param codec for the content
-     * @param batchLimits how large parts are
-     * @param lost told of what cannot be encoded, which is then left out; null if there must be nothing
+     * @param codec decodes the content
+     * @param batchLimits the size limit of a part
+     * @param lost receives the failure for each part that cannot be encoded, which is then left out; null to throw instead
      */
     DeltaSplitter(
             CrdtType<?, D, ?> type,
@@ -61,13 +61,13 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
         throw new NoSuchElementException("all parts were made");
     }
 
-    /* null if it was divided */
+    /* returns null if the part was divided */
     private byte @Nullable [] encodeOrDivide(D part) {
         try {
             return partCodec.encode(type.format(), part);
         } catch (LimitExceededException tooLarge) {
             return divide(part) ? null : encode(part);
-        } catch (RuntimeException failure) { // of a value of the application, which is found by dividing
+        } catch (RuntimeException failure) { // caused by an application value; dividing isolates it
             if (lost == null) {
                 throw failure;
             }
@@ -81,7 +81,7 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
         return !halves.isEmpty();
     }
 
-    /* what cannot be divided may take a whole message */
+    /* an indivisible part may fill a whole message */
     private byte[] encode(D part) {
         try {
             return codec.encode(type.format(), part);

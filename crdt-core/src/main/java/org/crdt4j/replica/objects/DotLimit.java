@@ -4,10 +4,10 @@ package org.crdt4j.replica.objects;
 import java.util.function.Consumer;
 import org.crdt4j.causality.DotConsumer;
 
-/** Says whether something has more dots than some number, without looking at all of them. */
+/** Checks whether there are more dots than a limit, without visiting all of them. */
 public final class DotLimit {
 
-    /* what gives dots cannot be told to stop, so it is left by an exception, which has no stack to fill in */
+    /* an iteration over dots cannot be stopped, so it is left by an exception without a stack trace */
     private static final class Reached extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -20,10 +20,10 @@ public final class DotLimit {
     private DotLimit() {}
 
     /**
-     * Counts dots up to a number.
+     * Counts dots up to a limit.
      *
      * @param most the number
-     * @param dots gives the dots
+     * @param dots supplies the dots
      * @return whether there are more
      */
     static boolean isExceeded(int most, Consumer<DotConsumer> dots) {

@@ -27,7 +27,7 @@ import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** An object of a type without dots: as a rule its state is joined whole, and it can be deleted only if it is operation-based. */
+/** An object of a type without dots. Its state is usually joined whole, and it can be deleted only if it is operation-based. */
 public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectEntry<T, D, C> {
 
     private final BatchLimits batchLimits;
@@ -67,9 +67,9 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
                 new DeltaSplitter<>(type(), content, codec, batchLimits, lost));
     }
 
-    /** The pieces of what was done here, for those who have all that was done before. */
+    /** Returns the pieces of a local update, for peers that have all earlier events. */
     public Iterator<Message.Row> piecesOf(D delta, VersionVector before, Codec codec) {
-        CausalContext leftOut = seenOf(before); // or it would replace what is kept of an object that cannot be read
+        CausalContext leftOut = seenOf(before); // otherwise it would replace the kept messages of an unreadable object
         return LargeRow.pieces(
                 name(),
                 type(),
@@ -85,7 +85,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return copied;
     }
 
-    /* it may have asked for the identity when it was made */
+    /* it may have read the identity when it was created */
     @Override
     void renew(ReplicaContext context) {
         T renewed = type().create(context);
@@ -96,13 +96,13 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     @Override
     public void forEachDot(DotConsumer action) {}
 
-    /* copying a type without dots takes as long as joining it, and operations that wait are in no copy */
+    /* copying a type without dots takes as long as joining it, and a copy would lack the waiting operations */
     @Override
     public boolean canBeCopied() {
         return false;
     }
 
-    /* operations are the one thing without dots of which a part can be told */
+    /* among the types without dots, only operations can be sent in part */
     private static boolean isWhole(Delta<?> content) {
         return !(content instanceof OperationLog<?, ?> log)
                 || !log.base().delivered().isEmpty();
@@ -138,7 +138,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return CausalContext.empty();
     }
 
-    /* what only one side has is found by joining both ways; the whole is sent, for nobody else can tell what it lacks */
+    /* joins both ways to find the difference; the whole state is sent, since other replicas cannot tell what they lack */
     @Override
     public D unite(ObjectEntry<T, D, C> theirs) {
         boolean lacked = crdt().join(theirs.crdt().state());
@@ -164,13 +164,13 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     }
 
     /**
-     * Takes back what cannot be encoded.
+     * Withdraws the part of an update that cannot be encoded.
      *
-     * @param delta what was done
-     * @param before the state before, null if it was not worth keeping
-     * @param context the surroundings of this object
-     * @param codec says what can be encoded
-     * @return what remains of the delta
+     * @param delta the delta of the update
+     * @param before the previous state, null if it was not kept
+     * @param context the context of this object
+     * @param codec decides what can be encoded
+     * @return the remainder of the delta
      */
     public D withdraw(D delta, @Nullable D before, ReplicaContext context, Codec codec) {
         D rest = before == null ? sendable(hold(Crdt::state), codec.plain()) : before;
@@ -180,7 +180,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return before == null ? sendable(delta, codec.plain()) : type().bottom();
     }
 
-    /** The state, if it is a small value that does not change. */
+    /** Returns the state if it is a small immutable value. */
     @Nullable
     public D smallState() {
         return crdt() instanceof LatticeCrdt<?, ?> ? crdt().state() : null;

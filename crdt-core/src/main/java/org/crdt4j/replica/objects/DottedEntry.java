@@ -32,7 +32,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     private final BatchLimits batchLimits;
 
-    /* null until a row needs it: small objects travel whole */
+    /* null until a row needs it: small objects are sent whole */
     private @Nullable RemovalLog removals;
 
     DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context, BatchLimits batchLimits) {
@@ -45,7 +45,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         this.batchLimits = batchLimits;
     }
 
-    /* not kept a second time, for there may be a million of these */
+    /* not stored in a second field, since there may be a million entries */
     private CausalType<T, S, C> causalType() {
         return (CausalType<T, S, C>) type();
     }
@@ -82,13 +82,13 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return () -> row(clock, CausalContext.empty(), store, codec);
     }
 
-    /* all that the peer has seen but what was removed since; or, if that is not known any more, the dots that are left */
+    /* all that the peer has seen, minus later removals; if these are no longer known, the remaining dots */
     private CausalContext leftOut(S unseen, VersionVector peerSaw) {
         CausalContext known = leftOutByRemovals(peerSaw);
         return known == null ? crdt().leftOut(unseen) : known;
     }
 
-    /* null if what was removed is not known, or not any more; from now on it is */
+    /* returns null if the removals are unknown; they are recorded from now on */
     private @Nullable CausalContext leftOutByRemovals(VersionVector peerSaw) {
         if (removals != null && removals.isCompleteFor(peerSaw) && peerSaw.covers(floor())) {
             return CausalContext.of(clock().vector().meet(peerSaw)).minus(removals.removedAfter(peerSaw));
@@ -140,7 +140,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
                 CausalContext.of(row.clock()).minus(row.leftOut()).minus(CausalContext.of(content.store()));
         int[] runs = {0};
         removed.forEachInterval((origin, low, high) -> runs[0]++);
-        /* the sender has dropped the object meanwhile, so its clock does not cover all that it has removed */
+        /* the sender has dropped the object in the meantime, so its clock does not cover all its removals */
         boolean isUntold = before.origins().stream()
                 .anyMatch(origin ->
                         before.get(origin) > row.clock().get(origin) && senderSaw.covers(origin, before.get(origin)));
@@ -172,13 +172,13 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return new DottedEntry<>(name(), causalType(), copied, context, batchLimits);
     }
 
-    /* what has expired here is known to the live map alone */
+    /* only the live map knows which entries have expired */
     @Override
     public boolean canBeCopied() {
         return !(crdt() instanceof ExpiringMap<?, ?>);
     }
 
-    /* it asks for the identity whenever it mints a dot */
+    /* it reads the identity whenever it creates a dot */
     @Override
     void renew(ReplicaContext context) {}
 
@@ -234,7 +234,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     public Fingerprint visibleFingerprint(long secret) {
         long object = Fingerprint.hashName(name());
         Fingerprint[] sum = {Fingerprint.ZERO};
-        /* readers may go on: only the thread that counts changes the store */
+        /* readers may continue: only the counting thread changes the store */
         crdt().forEachVisibleDot(
                         (origin, counter) -> sum[0] = sum[0].plus(Fingerprint.of(secret, object, origin, counter)));
         return sum[0];

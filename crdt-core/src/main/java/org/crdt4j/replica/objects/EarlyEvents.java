@@ -9,11 +9,11 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.message.Message;
 
-/** Fresh events that wait for others before them, so that a lost event costs that one, not all that follow. Not thread-safe. */
+/** Pushed events that wait for earlier ones, so that only a lost event has to be sent again, not its successors. Not thread-safe. */
 public final class EarlyEvents {
 
-    /* Nothing depends on these: they are in no storage, and not in the version. Whoever finds no room here comes again with an answer. Nobody is driven
-     * out by others: an event that was forgotten here would be news when it comes again, and be passed on once more. */
+    /* Correctness does not depend on these events: they are neither stored nor in the version. An event that finds no room arrives again with an
+     * answer. Waiting events are never evicted: an evicted event would count as new when it arrives again, and be forwarded twice. */
 
     public static final int MOST = 4_096;
     private static final long MOST_BYTES = 4 << 20;
@@ -22,7 +22,7 @@ public final class EarlyEvents {
     private int size;
     private long bytes;
 
-    /** Keeps an event; false if it is here already, or there is no room. */
+    /** Adds an event; returns false if it is a duplicate or there is no room. */
     public boolean add(Message.Fresh event) {
         long length = event.length();
         if (size == MOST || length > MOST_BYTES - bytes) {
@@ -41,7 +41,7 @@ public final class EarlyEvents {
         return size == 0;
     }
 
-    /** Lets go of events that need not wait any longer, of each origin in their order. */
+    /** Removes the events that no longer have to wait, in the order of each origin. */
     public void release(Predicate<Message.Fresh> isDone) {
         int before;
         do {
@@ -58,7 +58,7 @@ public final class EarlyEvents {
         }
     }
 
-    /** Adds the numbers of all events that wait. */
+    /** Adds the numbers of all waiting events. */
     public void addTo(MutableCausalContext numbers) {
         waiting.forEach((origin, events) ->
                 events.values().forEach(event -> numbers.addInterval(origin, event.first(), event.last())));

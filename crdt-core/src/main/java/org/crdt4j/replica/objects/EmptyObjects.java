@@ -5,20 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Objects that are empty, and since when. */
+/** Tracks which objects are empty, and since when. */
 final class EmptyObjects {
 
     private static final long NOT_ASKED = Long.MIN_VALUE;
 
     private final Map<ObjectEntry<?, ?, ?>, Long> since = new LinkedHashMap<>();
 
-    /** Looks whether an object is empty after a change; its time begins again. */
+    /** Checks whether an object is empty after a change, and restarts its retention. */
     void changed(ObjectEntry<?, ?, ?> entry) {
         since.remove(entry);
         compacted(entry);
     }
 
-    /** Looks whether an object is empty that shows the same as before. */
+    /** Checks whether an object is empty after a compaction, which does not change its value. */
     void compacted(ObjectEntry<?, ?, ?> entry) {
         if (entry.isEmpty()) {
             since.putIfAbsent(entry, NOT_ASKED);
@@ -29,7 +29,7 @@ final class EmptyObjects {
         since.remove(entry);
     }
 
-    /** Those that have been empty for so long, as far as this was asked before. */
+    /** Returns the objects that have been empty for this long, counted from the first call that found them empty. */
     List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
         since.replaceAll((entry, start) -> start == NOT_ASKED ? nowMillis : start);
         return since.entrySet().stream()

@@ -4,31 +4,31 @@ package org.crdt4j.replica.objects;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a replica by the number of one event each, ascending. Not thread-safe. */
+/** Maps event numbers to objects, in ascending order. Not thread-safe. */
 public final class EventRuns {
 
-    /* Runs of consecutive entries, each under a number that is not above its first one, and above all of the run before. Events nearly
-     * always come in order: they are appended, and a run that is complete is full. As objects change again their old numbers go, so
-     * neighbours that fit into half a run are made one. An entry takes some 12 to 24 bytes. */
+    /* Entries are stored in runs. The bound of a run is at most its first number, and above all numbers of the previous run. Events
+     * nearly always arrive in order, so they are appended and runs are filled completely. When objects change again their old numbers
+     * are removed, so neighbours that fit into half a run are merged. An entry takes about 12 to 24 bytes. */
 
     private static final int LONGEST = 256;
     private static final int SHORTEST = 4;
 
-    /* parallel up to count: the number under which a run is, ascending from 0, and the run */
+    /* parallel arrays up to count: the bound of each run, ascending from 0, and the run */
     private long[] bounds = new long[1];
     private Run[] runs = {new Run()};
     private int count = 1;
 
-    /* of all runs together */
+    /* the number of entries in all runs */
     private int size;
 
-    /** Takes an event with the object on which it is. */
+    /** Receives an event and its object. */
     @FunctionalInterface
     interface Visitor {
         void accept(long number, ObjectEntry<?, ?, ?> object);
     }
 
-    /** Says which events are to stay. */
+    /** Decides which events to keep. */
     @FunctionalInterface
     interface Condition {
         boolean holds(long number, ObjectEntry<?, ?, ?> object);
@@ -40,7 +40,7 @@ public final class EventRuns {
         ObjectEntry<?, ?, ?>[] objects = new ObjectEntry<?, ?, ?>[SHORTEST];
         int size;
 
-        /* where a number is, or -1 - where it belongs */
+        /* returns the index of a number, or -1 minus its insertion point */
         int find(long number) {
             return size > 0 && number > numbers[size - 1] ? -1 - size : Arrays.binarySearch(numbers, 0, size, number);
         }
@@ -61,10 +61,10 @@ public final class EventRuns {
             size--;
             System.arraycopy(numbers, at + 1, numbers, at, size - at);
             System.arraycopy(objects, at + 1, objects, at, size - at);
-            Arrays.fill(objects, size, size + 1, null); // so that it can be collected
+            Arrays.fill(objects, size, size + 1, null); // so that it can be garbage-collected
         }
 
-        /* takes the entries from a position on away */
+        /* moves the entries from a position on into a new run */
         Run split(int at) {
             Run upper = new Run();
             upper.append(this, at);
@@ -86,7 +86,7 @@ public final class EventRuns {
         }
     }
 
-    /* which run a number belongs to */
+    /* returns the index of the run for a number */
     private int place(long number) {
         if (number >= bounds[count - 1]) {
             return count - 1;
@@ -95,7 +95,7 @@ public final class EventRuns {
         return found < 0 ? -2 - found : found;
     }
 
-    /** Puts an object under a number, in place of another one. */
+    /** Puts an object under a number, replacing any other. */
     public void put(long number, ObjectEntry<?, ?, ?> object) {
         int place = place(number);
         Run run = runs[place];
@@ -133,7 +133,7 @@ public final class EventRuns {
         count++;
     }
 
-    /** Forgets a number, if it is there. */
+    /** Removes a number if it is present. */
     public void remove(long number) {
         int place = place(number);
         Run run = runs[place];
@@ -149,7 +149,7 @@ public final class EventRuns {
         }
     }
 
-    /* a run and the one after it */
+    /* merges a run with the next one */
     private void joinIfShort(int place) {
         if (place < 0 || place + 1 >= count) {
             return;
@@ -160,11 +160,11 @@ public final class EventRuns {
             count--;
             System.arraycopy(runs, place + 2, runs, place + 1, count - place - 1);
             System.arraycopy(bounds, place + 2, bounds, place + 1, count - place - 1);
-            Arrays.fill(runs, count, count + 1, null); // so that it can be collected
+            Arrays.fill(runs, count, count + 1, null); // so that it can be garbage-collected
         }
     }
 
-    /** Forgets all events but those for which a condition holds. */
+    /** Removes all events that do not meet a condition. */
     void retain(Condition condition) {
         Run[] before = runs;
         int runsBefore = count;
@@ -190,7 +190,7 @@ public final class EventRuns {
         return size == 0;
     }
 
-    /** The highest number, 0 if there is none. */
+    /** Returns the highest number, 0 if there is none. */
     public long last() {
         for (int place = count - 1; place >= 0; place--) {
             Run run = runs[place];
@@ -201,7 +201,7 @@ public final class EventRuns {
         return 0;
     }
 
-    /** The object under a number. */
+    /** Returns the object under a number. */
     @Nullable
     public ObjectEntry<?, ?, ?> get(long number) {
         Run run = runs[place(number)];
@@ -209,7 +209,7 @@ public final class EventRuns {
         return at < 0 ? null : run.objects[at];
     }
 
-    /** Shows the objects under numbers above one, in ascending order. */
+    /** Visits the objects under greater numbers, in ascending order. */
     public void forEachAbove(long number, Visitor action) {
         for (int place = place(number); place < count; place++) {
             Run run = runs[place];

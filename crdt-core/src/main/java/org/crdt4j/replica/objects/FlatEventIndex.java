@@ -12,16 +12,16 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
-/** The events that a clock covers in one line: all those of the first replica, then those of the next. Not thread-safe. */
+/** Arranges the events of a clock in one sequence: all events of the first replica, then those of the next. Not thread-safe. */
 public final class FlatEventIndex {
 
     private static final int SAMPLE = 1 << 12;
 
     /**
-     * A place in the line: behind an event.
+     * A position in the sequence, after an event.
      *
-     * @param origin the number of the replica in the clock
-     * @param event the number of the event, 0 for the place before the first
+     * @param origin the index of the replica in the clock
+     * @param event the number of the event, 0 for the position before the first
      */
     record Place(int origin, long event) implements Comparable<Place> {
 
@@ -32,14 +32,14 @@ public final class FlatEventIndex {
     }
 
     /**
-     * Some dots of a store, spread evenly.
+     * An evenly spread sample of the dots of a store.
      *
-     * @param dots how many dots the store has
-     * @param places where some of them are, ascending, none twice
+     * @param dots the number of dots in the store
+     * @param places the positions of the sampled dots, ascending and distinct
      */
     record Sample(long dots, List<Place> places) {
 
-        /** Places that divide the dots into about equal parts: one less than there are parts, or fewer if there are not so many dots. */
+        /** Returns positions that divide the dots into about equal parts: {@code parts - 1}, or fewer if there are too few dots. */
         List<Place> dividing(int parts) {
             List<Place> dividing = new ArrayList<>();
             if (places.size() < 2) {
@@ -80,7 +80,7 @@ public final class FlatEventIndex {
         return last < 0 ? start() : new Place(last, clock.get(origins.get(last)));
     }
 
-    /** The clock of what has all events up to a place. */
+    /** Returns the clock that covers all events up to a position. */
     VersionVector clock(Place place) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         for (int origin = 0; origin < place.origin; origin++) {
@@ -92,7 +92,7 @@ public final class FlatEventIndex {
         return VersionVector.copyOf(entries);
     }
 
-    /* nearly always it is the replica that was asked for last */
+    /* it is nearly always the replica of the previous call */
     private int number(ReplicaId origin) {
         if (origin != recentOrigin) {
             recentNumber = numbers.getOrDefault(origin, Integer.MAX_VALUE);
@@ -105,7 +105,7 @@ public final class FlatEventIndex {
         return origin != place.origin ? origin > place.origin : event > place.event;
     }
 
-    /** The events behind one place, up to another. */
+    /** Returns the events after one position, up to another. */
     DotCover between(Place from, Place to) {
         return new DotCover() {
             @Override
@@ -128,7 +128,7 @@ public final class FlatEventIndex {
         };
     }
 
-    /** Looks where the dots of a store are that stand behind a place. */
+    /** Samples the dots of a store after a position. */
     Sample sample(DotStore<?> store, Place from) {
         Sampler sampler = new Sampler();
         store.forEachDot((origin, event) -> {
@@ -140,7 +140,7 @@ public final class FlatEventIndex {
         return sampler.sample();
     }
 
-    /** Takes each n-th dot; whenever there are too many, every second one goes, and n is doubled. */
+    /** Takes every n-th dot. When there are too many, it drops every second one and doubles n. */
     private static final class Sampler {
 
         private List<Place> places = new ArrayList<>();

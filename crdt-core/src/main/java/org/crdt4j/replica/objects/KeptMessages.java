@@ -16,21 +16,19 @@ import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
-/** Messages about one object that are not applied yet, in the order in which they came. Not thread-safe. */
+/** The messages about one object that are not applied yet, in the order of arrival. Not thread-safe. */
 public final class KeptMessages {
 
-    /* Each is a message of the protocol that is about this object alone, but for events on several objects:
-     *   Rows        the object as a peer had it
-     *   Fresh       an event
-     *   RangeRows   without a row: a peer had nothing of the object
-     * So each is true whenever it is applied, here or elsewhere, for messages may come late and in any order.
+    /* Each is a protocol message about this object only, except for events on several objects: Rows has the object as a peer had it, Fresh has an
+     * event, and RangeRows without a row says that a peer had nothing of the object. Messages may arrive late and in any order, so each stays
+     * valid whenever it is applied, here or at another replica.
      *
-     * A whole state takes the place of what its sender had seen.
+     * A whole state replaces the messages that its sender had seen.
      *
-     * A row that is larger than a message is kept as a Rows message with the content of its last piece, and the contents of the others beside it. It
-     * leaves this class only in pieces. */
+     * A row that is larger than a message is kept as a Rows message with the content of its last piece; the contents of the other pieces are kept
+     * separately. It is only passed on in pieces. */
 
-    /** For a message that is no part of an answer. */
+    /** The id for a message that is not part of an answer. */
     public static final Message.AnswerId NO_ANSWER = new Message.AnswerId(new ReplicaId(0, 0), 0);
 
     private final String name;
@@ -43,12 +41,12 @@ public final class KeptMessages {
         this.name = name;
     }
 
-    /** A row as a message of its own. */
+    /** Wraps a row in a message of its own. */
     public static Message.Rows rows(Message.AnswerId answer, Message.Row row, VersionVector header) {
         return new Message.Rows(answer, 0, header, List.of(row));
     }
 
-    /** Says that a replica had nothing of an object when it had seen so much. */
+    /** Returns a message saying that a replica at this version had nothing of an object. */
     public static Message.RangeRows absence(Message.AnswerId answer, String name, VersionVector seen) {
         Message.Range range = new Message.Range(answer, name, name + '\0', VersionVector.empty());
         return new Message.RangeRows(range, VersionVector.empty(), seen, List.of());
@@ -58,24 +56,24 @@ public final class KeptMessages {
         return name;
     }
 
-    /** The messages; of a row in pieces, see also {@link #contentsOf}. */
+    /** Returns the messages; for a row in pieces, see also {@link #contentsOf}. */
     public List<Message> all() {
         return messages;
     }
 
-    /** The content of a row, or those of all of its pieces. */
+    /** Returns the content of a row, or the contents of all its pieces. */
     public List<byte[]> contentsOf(Message.Rows rows) {
         List<byte[]> contents = new ArrayList<>(otherPieces.getOrDefault(rows, List.of()));
         contents.add(rows.rows().get(0).content());
         return contents;
     }
 
-    /** Whether some row can be sent only in pieces. */
+    /** Whether any row can only be sent in pieces. */
     public boolean hasPieces() {
         return !otherPieces.isEmpty();
     }
 
-    /** All messages as a snapshot has them; {@link #restore} takes them in this order. */
+    /** Returns all messages for a snapshot, in the order that {@link #restore} expects. */
     public List<Message> stored() {
         List<Message> stored = new ArrayList<>();
         for (Message message : messages) {
@@ -88,7 +86,7 @@ public final class KeptMessages {
         return stored;
     }
 
-    /* Each has the whole clock, which also tells a receiver that dots may come twice; see Assembly. */
+    /* Each piece has the whole clock, which also shows the receiver that dots may be repeated; see Assembly. */
     private List<Message> pieces(Message.Rows rows, Message.Row last, Message.AnswerId whole) {
         List<Message> pieces = new ArrayList<>();
         for (byte[] content : otherPieces.getOrDefault(rows, List.of())) {
@@ -110,12 +108,12 @@ public final class KeptMessages {
         }
     }
 
-    /** The bytes of their contents. */
+    /** Returns the size of their contents in bytes. */
     public long bytes() {
         return bytes;
     }
 
-    /** Whether a whole state would be much shorter: what has come besides the last one outweighs it, and some bytes more. */
+    /** Whether a whole state would be much shorter: the other messages exceed the last state by more than the given bytes. */
     public boolean isLong(int someBytes) {
         boolean hasState = !messages.isEmpty()
                 && messages.get(0) instanceof Message.Rows
@@ -124,14 +122,14 @@ public final class KeptMessages {
         return bytes - length > length + someBytes;
     }
 
-    /** Keeps a message, and drops those that it replaces. If it is the last piece of a row, the contents of the other pieces come with it. */
+    /** Adds a message and drops those that it replaces. The last piece of a row is added with the contents of the other pieces. */
     void add(Message message, List<byte[]> others) {
         if (messages.stream().anyMatch(each -> replaces(each, message))) {
             return;
         }
         if (leftOut(message).isEmpty() && !(message instanceof Message.Fresh)) {
             messages.removeIf(each -> replaces(message, each));
-            messages.add(0, message); // what is left may build on what is gone
+            messages.add(0, message); // the remaining messages may depend on the dropped ones
         } else {
             while (!messages.isEmpty() && replaces(message, messages.get(messages.size() - 1))) {
                 messages.remove(messages.size() - 1);
@@ -154,7 +152,7 @@ public final class KeptMessages {
         return message instanceof Message.Fresh event ? event.length() : 0;
     }
 
-    /* whether the sender of one had seen the other, and leaves nothing out that only the other brings */
+    /* whether the sender of the later had seen the earlier, and leaves out nothing that only the earlier contains */
     private boolean replaces(Message later, Message earlier) {
         if (later instanceof Message.Fresh || !seenBy(later).covers(seenBy(earlier))) {
             return false;
@@ -184,7 +182,7 @@ public final class KeptMessages {
         return one.minus(other).size() == one.size();
     }
 
-    /** What the sender of a message had seen of this object; of an event only the event itself. */
+    /** Returns what the sender of a message had seen of this object; for an event, only the event itself. */
     public VersionVector seenBy(Message message) {
         if (message instanceof Message.Rows rows) {
             return rows.header().join(rows.rows().get(0).clock());
@@ -195,7 +193,7 @@ public final class KeptMessages {
         return VersionVector.of(event.origin(), partOf(event).last());
     }
 
-    /** What an event is on this object. */
+    /** Returns the part of an event on this object. */
     public Message.Part partOf(Message.Fresh event) {
         return event.parts().stream()
                 .filter(part -> part.row().name().equals(name))
@@ -203,12 +201,12 @@ public final class KeptMessages {
                 .orElseThrow();
     }
 
-    /** Whether peers have said that nothing is left, and nothing has come since. */
+    /** Whether peers have reported the object as empty, and nothing has arrived since. */
     boolean isEmpty() {
         return messages.stream().allMatch(message -> message instanceof Message.RangeRows);
     }
 
-    /** The content of the object, if one row has all of it. */
+    /** Returns the content of the object if one row has all of it. */
     byte @Nullable [] whole() {
         return messages.size() == 1
                         && !hasPieces()
@@ -218,7 +216,7 @@ public final class KeptMessages {
                 : null;
     }
 
-    /** All contents of rows and events. */
+    /** Returns the contents of all rows and events. */
     List<byte[]> contents() {
         List<byte[]> contents = new ArrayList<>();
         for (Message message : messages) {
@@ -231,12 +229,12 @@ public final class KeptMessages {
         return contents;
     }
 
-    /** Whether it consists of events, without any row. */
+    /** Whether there are only events, and no row. */
     public boolean isOfEvents() {
         return messages.stream().noneMatch(message -> message instanceof Message.Rows);
     }
 
-    /** Up to where peers have said that nothing is left. */
+    /** Returns the version up to which peers have reported the object as empty. */
     public VersionVector gone() {
         VersionVector gone = VersionVector.empty();
         for (Message message : messages) {
@@ -246,8 +244,8 @@ public final class KeptMessages {
     }
 
     /**
-     * Takes the place of the object's row in an answer, after the messages that a peer {@linkplain #missingAt misses}: a row that says
-     * nothing, and that a peer takes only if it has all of them. So it does not count the answer as complete before.
+     * Returns the row that stands for the object in an answer, after the messages that a peer {@linkplain #missingAt misses}. It has no
+     * content, and the peer accepts it only if it has all these messages. So the answer is not complete before they have arrived.
      */
     public Message.Row receipt(String type, VersionVector clock, Codec codec) {
         CausalContext dropped = dropped();
@@ -260,7 +258,7 @@ public final class KeptMessages {
         return new Message.Row(name, type, clock, brought().minus(dropped), content);
     }
 
-    /* the shortest content, without what is gone if there is such a one */
+    /* returns the shortest content, preferably one without the removed dots */
     private byte @Nullable [] shortest(CausalContext gone) {
         Message.Row shortest = null;
         boolean isClean = false;
@@ -277,7 +275,7 @@ public final class KeptMessages {
         return shortest == null ? null : shortest.content();
     }
 
-    /* Of what a sender had seen and its object did not reflect any more, nothing was left: the object had been dropped. */
+    /* Returns the events that a sender had seen but its object no longer reflected, because the object had been dropped. */
     private CausalContext dropped() {
         CausalContext dropped = CausalContext.empty();
         for (Message message : messages) {
@@ -302,7 +300,7 @@ public final class KeptMessages {
         return events;
     }
 
-    /** What a peer lacks that has seen so much, to be sent before the {@linkplain #receipt receipt}. */
+    /** Returns the messages that a peer at this version lacks, to be sent before the {@linkplain #receipt receipt}. */
     public List<Message> missingAt(
             VersionVector peerSaw,
             Message.AnswerId answer,
@@ -335,15 +333,15 @@ public final class KeptMessages {
         return missing;
     }
 
-    /* what a row leaves out and no message brings is gone */
+    /* dots that a row leaves out and no message contains were removed */
     private static Message.Row leavingOut(CausalContext known, Message.Row row) {
         CausalContext gone = row.leftOut().minus(known);
         return gone.isEmpty() ? row : row.listing(row.leftOut().minus(gone));
     }
 
     /**
-     * The event of the same origin that a peer needs before one that is kept. It may be earlier than the author says, for what was in between has
-     * left with the object when that was empty.
+     * Returns the event of the same origin that a peer needs before a kept one. It may be earlier than the author states, if the events in
+     * between were dropped with the empty object.
      */
     public long previous(Message.Fresh event, Message.Part part) {
         long previous = 0;

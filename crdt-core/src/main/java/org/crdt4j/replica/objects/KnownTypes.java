@@ -10,7 +10,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.jspecify.annotations.Nullable;
 
-/** The types of objects that a replica knows: the built-in ones, and those of the application. Thread-safe. */
+/** The types that a replica knows: the built-in ones and those of the application. Thread-safe. */
 public final class KnownTypes {
 
     private final SyncRules rules;
@@ -26,12 +26,12 @@ public final class KnownTypes {
         types.forEach(this::add);
     }
 
-    /** Adds a type of the application, unless one of that name is there. Returns whether it is new. */
+    /** Adds an application type unless its name is taken. Returns whether it was added. */
     public boolean add(CrdtType<?, ?, ?> type) {
         return added.putIfAbsent(type.name(), type) == null;
     }
 
-    /** The type of a name, null if this replica has none. */
+    /** Returns the type with a name, null if this replica has none. */
     @Nullable
     public CrdtType<?, ?, ?> get(String name) {
         if (!rules.hasType(name)) {
@@ -46,7 +46,7 @@ public final class KnownTypes {
                 + "': register it with Replica.builder(...).type(...), or get a handle of such an object");
     }
 
-    /** The type that a peer or the storage names. */
+    /** Returns the type that a peer or the storage names. */
     public CrdtType<?, ?, ?> find(String name) {
         CrdtType<?, ?, ?> type = get(name);
         if (type == null) {

@@ -16,7 +16,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** An object whose row is too large for a message, as it was at one moment. What makes the rows here needs no lock. */
+/** Divides a snapshot of an object whose row is too large for a message. Creating the pieces needs no lock. */
 public final class LargeRow {
 
     /* dots that are left out are listed as runs */
@@ -24,7 +24,7 @@ public final class LargeRow {
 
     private LargeRow() {}
 
-    /** Rows of which nothing is done before the first is asked for. */
+    /** Returns an iterator that does no work until the first row is requested. */
     static Iterator<Message.Row> later(Supplier<Iterator<Message.Row>> rows) {
         return new Iterator<>() {
             private @Nullable Iterator<Message.Row> begun;
@@ -46,7 +46,7 @@ public final class LargeRow {
         };
     }
 
-    /** The rows of one iterator, then those of another. */
+    /** Concatenates two iterators of rows. */
     static Iterator<Message.Row> both(Iterator<Message.Row> first, Iterator<Message.Row> second) {
         return new Iterator<>() {
             @Override
@@ -61,7 +61,7 @@ public final class LargeRow {
         };
     }
 
-    /** The pieces of a row: first what it leaves out, then its content. */
+    /** Returns the pieces of a row: first the dots that it leaves out, then its content. */
     static <S extends DotStore<S>> Iterator<Message.Row> pieces(
             String name,
             CausalType<?, S, ?> type,
@@ -100,7 +100,7 @@ public final class LargeRow {
         return parts.stream().map(CausalContext.Builder::build).toList();
     }
 
-    /** The pieces of a row without dots. */
+    /** Returns the pieces of a row without dots. */
     static <D extends Delta<D>> Iterator<Message.Row> pieces(
             String name, CrdtType<?, D, ?> type, VersionVector clock, CausalContext leftOut, DeltaSplitter<D> halves) {
         return new Iterator<>() {

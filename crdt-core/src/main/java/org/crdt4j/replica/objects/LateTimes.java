@@ -13,29 +13,29 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.LimitExceededException;
 
-/** Decides which times of peers are taken though they are further ahead than the limit. */
+/** Decides which timestamps of peers are accepted although they are too far in the future. */
 public final class LateTimes {
 
-    /* As a rule a write from the future is refused, for it would win over all others until its time has come; its author gives it the present time when its
-     * clock is right, see LateWrites.
+    /* A write from the future is normally refused, since it would win against all others until that time. Its author gives it the present time once its
+     * clock is correct, see LateWrites. There are two exceptions:
      *
-     * - If several clocks were ahead, each replica has late writes of others, and its rows bring them along. Two that refuse them would keep their own
-     *   corrections from each other. So an object that has a late write takes others.
-     * - Operations keep their times: what is appended to a log stays as it is. Each later one gets a later time, and wins, so no write has to wait for the time
+     * - If several clocks were ahead, each replica has future writes of others, and its rows contain them. Two replicas that refused these rows would never
+     *   exchange their corrections. So an object that already has such a write accepts more.
+     * - Operations keep their times, since a log is never rewritten. Each later operation gets a later time and wins, so no write is blocked until the time
      *   of the first. */
 
-    /* a clock that was never set, or that was set to another century, says something else */
+    /* a clock that was never set, or was set to another century, is off by more than this */
     private static final long MOST_MILLIS = Duration.ofDays(3_653).toMillis();
 
     private LateTimes() {}
 
     /**
-     * Decodes what a peer has written on an object.
+     * Decodes the content that a peer has sent for an object.
      *
      * @param entry the object
-     * @param notAfter the latest time that is taken as a rule
-     * @param decoding decodes it, given the latest time
-     * @return what was decoded
+     * @param notAfter the latest time that is normally accepted
+     * @param decoding decodes the content, given the latest acceptable time
+     * @return the decoded content
      * @throws LimitExceededException if a time is too late
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, R> R decode(
@@ -63,7 +63,7 @@ public final class LateTimes {
         return search.count() > 0;
     }
 
-    /** Takes note of a time that was taken. One that is too late on an operation-based object counts there alone. */
+    /** Records an accepted time. A future time on an operation-based object affects only that object. */
     public static void note(HybridClock clock, ObjectEntry<?, ?, ?> entry, HybridTimestamp latest) {
         if (entry.operations().isPresent()) {
             clock.follow(latest);

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.objects;
 
-/** What a replica counts. */
+/** The metrics that a replica counts. */
 public enum Metric {
-    /** Events that were made here. */
+    /** Local events. */
     LOCAL_EVENTS,
-    /** Fresh events of others that were applied. */
+    /** Pushed events of other replicas that were applied. */
     PUSHES_APPLIED,
-    /** Events and rows that came too early. */
+    /** Events and rows that arrived too early. */
     HOLES,
     /** Rows of answers and scans that were joined. */
     ROWS_JOINED,
-    /** Answers and scans that were joined whole. */
+    /** Answers and scans that were joined completely. */
     ANSWERS_COMPLETED,
-    /** The scans among them. */
+    /** Scans that were joined completely. */
     SCANS_COMPLETED,
-    /** Peers of the same version with another content. */
+    /** Peers with the same version but different content. */
     DIVERGENCES,
     /** Empty objects that were dropped. */
     COLLECTED,
-    /** Listeners that threw. */
+    /** Listener calls that threw an exception. */
     LISTENER_FAILURES,
-    /** New identities. */
+    /** Changes of identity. */
     IDENTITIES
 }

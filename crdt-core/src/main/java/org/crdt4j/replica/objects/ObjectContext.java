@@ -9,13 +9,13 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
-/** The surroundings of one object: its dots are the replica's events, and what the replica has received counts as seen. */
+/** The context of one object: its dots are the replica's events, and all events that the replica has received count as seen. */
 public class ObjectContext implements ReplicaContext {
 
-    /* When an object is dropped, its clock goes with it, and if it comes again it has a new one. What that one says is true, but not all: the clock
-     * has the events by which something was removed, and not the removed, which could come late and count as new. The replica that has
-     * dropped the object is safe, as its version covers it all. Who gets the object from there is not: so up to its version covers the floor of
-     * that replica, it keeps this floor with the object. */
+    /* An object's clock is dropped with it, and a recreated object gets a new one. That clock is correct but incomplete: it covers the removing
+     * events but not the removed ones, which could arrive late and count as new. The replica that dropped the object is safe, since its version
+     * covers them. A replica that receives the object from there is not. So it keeps the sender's floor with the object until its own version
+     * covers that floor. */
 
     private final ReplicaState state;
     private final MutableCausalContext objectClock;
@@ -28,7 +28,7 @@ public class ObjectContext implements ReplicaContext {
         this.objectClock = objectClock;
     }
 
-    /** Surroundings in which as much is reflected as on an object. */
+    /** Returns a context that reflects the same events as an object. */
     static ObjectContext copyOf(ReplicaState state, ObjectEntry<?, ?, ?> entry) {
         ObjectContext copy =
                 new ObjectContext(state, new MutableCausalContext(entry.clock().snapshot()));
@@ -53,7 +53,7 @@ public class ObjectContext implements ReplicaContext {
         return uncovered == null ? seen : uncovered.or(seen);
     }
 
-    /** Up to where all events are reflected on the object, though neither its clock nor the version says so; empty if there are no such events. */
+    /** Returns the events that are reflected on the object although neither its clock nor the version covers them; usually empty. */
     final VersionVector floor() {
         if (floor != null && state.version().covers(floor)) {
             floor = null;
@@ -61,12 +61,12 @@ public class ObjectContext implements ReplicaContext {
         return floor == null ? VersionVector.empty() : floor;
     }
 
-    /** All that is reflected on the object: its clock, what was received, and the floor. */
+    /** Returns all events that are reflected on the object: its clock, the received events and the floor. */
     final VersionVector reflected() {
         return state.version().join(objectClock.vector()).join(floor());
     }
 
-    /** Notes that all events up to here are reflected on the object. */
+    /** Records that all events up to a version are reflected on the object. */
     public final void raiseFloor(VersionVector reflected) {
         if (!state.version().covers(reflected)) {
             floor = floor == null || reflected.covers(floor) ? reflected : floor.join(reflected);

@@ -28,10 +28,10 @@ import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One named object of a replica: its type, its live state, and its clock, that is what is reflected on it. A causal type keeps its
- * causal context in this very clock.
+ * One named object of a replica: its type, its live state, and its clock, which holds the events that are reflected on it. A causal type
+ * uses this clock as its causal context.
  *
- * <p>Whoever uses the live object holds the replica's lock and has closed this entry, but for {@link #ask}.
+ * <p>Except in {@link #ask}, a thread that uses the live object must hold the replica's lock and have closed this entry.
  */
 public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectLock
         permits DottedEntry, DotlessEntry, UnreadableEntry {
@@ -45,7 +45,7 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     private int foundIn;
     private boolean isCounted = true;
 
-    /* whether the replica holds this entry under its name; saves looking that up at each change */
+    /* whether the replica holds this entry under its name; saves a lookup for each change */
     boolean isIndexed;
 
     ObjectEntry(String name, CrdtType<T, D, C> type, T crdt, ReplicaContext context) {
@@ -77,14 +77,12 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         return type;
     }
 
-    /** The live object, for whoever has {@linkplain Visibility#close closed} this entry or is the only one to know it. */
+    /** Returns the live object. The caller must have {@linkplain Visibility#close closed} this entry, or be its only user. */
     public final T crdt() {
         return crdt;
     }
 
-    /**
-     * Asks the object something, without the replica's lock: waits for nobody but who is at this very object, and not for long.
-     */
+    /** Runs a query without the replica's lock. It only waits, briefly, for other users of this object. */
     public final <R> R ask(Function<? super T, ? extends R> query, Visibility visibility) {
         while (!enter()) {
             ObjectEntry<T, D, C> before = visibility.before(this);
@@ -100,7 +98,7 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         }
     }
 
-    /** Does something with the object, for whoever holds the replica's lock, also while it is closed. */
+    /** Runs a function on the object, closed or not. The caller must hold the replica's lock. */
     public final <R> R hold(Function<? super T, ? extends R> use) {
         boolean entered = close();
         try {
@@ -123,24 +121,24 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         return context.context();
     }
 
-    /** Up to where events are reflected here that neither the clock nor the version covers, see {@link ObjectContext}. */
+    /** Returns the reflected events that neither the clock nor the version covers, see {@link ObjectContext}. */
     public final VersionVector floor() {
         return context instanceof ObjectContext surroundings ? surroundings.floor() : VersionVector.empty();
     }
 
-    /** All that is reflected here, also what the clock does not say since the object was dropped meanwhile. */
+    /** Returns all reflected events, including those that the clock lost when the object was dropped. */
     final VersionVector reflected() {
         return context instanceof ObjectContext surroundings ? surroundings.reflected() : clock().vector();
     }
 
-    /** Notes that all events up to here are reflected on this object. */
+    /** Records that all events up to a version are reflected on this object. */
     public final void raiseFloor(VersionVector reflected) {
         if (!reflected.isEmpty() && context instanceof ObjectContext surroundings) {
             surroundings.raiseFloor(reflected);
         }
     }
 
-    /** This very object, if it is of that type. */
+    /** Returns this entry if it has the given type. */
     @SuppressWarnings("unchecked")
     public <U extends Crdt<E, B>, E extends Delta<E>, B> ObjectEntry<U, E, B> as(CrdtType<U, E, B> wanted) {
         checkType(wanted);
@@ -154,7 +152,7 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         }
     }
 
-    /** Lets this object go on in the surroundings of another identity, which have the same clock. */
+    /** Moves this object to the context of another identity, which has the same clock. */
     abstract void renew(ReplicaContext context);
 
     final void replaceBy(T renewed) {
@@ -162,65 +160,65 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         crdt = renewed;
     }
 
-    /** The same in other surroundings, whose clock says what is in it: it can be changed, and forgotten, without this one noticing. */
+    /** Returns an independent copy in another context, whose clock covers its content. */
     public abstract ObjectEntry<T, D, C> copy(ReplicaContext context);
 
-    /** Whether a copy shows the same value. */
+    /** Whether a copy would have the same value. */
     public abstract boolean canBeCopied();
 
-    /** The object as a row for a peer that has seen so much. Its content is plain: the message around it is compressed as a whole. */
+    /** Returns the row for a peer at this version. Its content is not compressed, since the whole message is. */
     public abstract Message.Row row(VersionVector peerSaw, Codec codec);
 
-    /** The whole object as a row, as it is now; it is encoded when it is asked for, which needs no lock. */
+    /** Returns a snapshot of the whole object as a row. It is encoded on demand, without a lock. */
     public Supplier<Message.Row> frozenRow(Codec codec) {
         Message.Row row = row(VersionVector.empty(), codec);
         return () -> row;
     }
 
-    /** The same, but dots that are left out may be summarised, for a peer that can ask again if that does not do. */
+    /** Returns a row that may summarise the left-out dots, for a peer that can ask again if it cannot resolve them. */
     public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
         return row(peerSaw, codec);
     }
 
     /**
-     * The pieces of the row for a peer that has seen so much, as the object is now. They are made without the replica's lock.
+     * Returns the pieces of a snapshot of the row for a peer. They are created without the replica's lock.
      *
-     * @param peerSaw what the peer has seen
-     * @param codec for the content
-     * @param lost told of entries that cannot be encoded, which are then left out; null if there must be none
+     * @param peerSaw the peer's version
+     * @param codec decodes the content
+     * @param lost receives the failure for each entry that cannot be encoded, which is then left out; null to throw instead
      */
     public abstract Iterator<Message.Row> pieces(
             VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost);
 
-    /** Whether the object is certainly too large for one row to a peer that has seen so much. Looks at no more dots than a row may have. */
+    /** Whether the row for a peer at this version is certainly too large. Visits no more dots than a row may have. */
     public boolean isTooLarge(VersionVector peerSaw) {
         return false;
     }
 
-    /** A row's content, checked; nothing is changed yet. */
+    /** Decodes and checks the content of a row, without changing anything. */
     public abstract Decoded<D> decode(Message.Row row, Codec codec, HybridTimestamp notAfter);
 
-    /** The content of a fresh event, checked; nothing is changed yet. */
+    /** Decodes and checks the content of a pushed event, without changing anything. */
     public Decoded<D> decodeDelta(Message.Row row, Codec codec, HybridTimestamp notAfter) {
         return codec.decode(type.format(), row.content(), notAfter);
     }
 
-    /** The events of others that a delta says were seen, and of what it replaces; none if the type has no dots. */
+    /** Returns the events that a delta has seen or replaces; empty if the type has no dots. */
     public abstract CausalContext contextOf(D delta);
 
-    /** Notes what a fresh event has removed here, for rows to peers that have not seen it. */
+    /** Records the dots that a pushed event has removed, for rows to peers that have not seen it. */
     public void noteRemovals(D delta, ReplicaId maker, long event) {}
 
-    /** Notes what a row has removed here, which was at a version before and came from a peer that had seen so much. */
+    /** Records the dots that a row has removed, given the earlier clock and what the sender had seen. */
     public void noteRemovals(Message.Row row, D content, VersionVector before, DotCover senderSaw) {}
 
-    /** The live dots; none if the type has no dots. */
+    /** Passes on the live dots; none if the type has no dots. */
     public abstract void forEachDot(DotConsumer action);
 
-    /** The dots of what is visible; none if the type has no dots. */
+    /** Passes on the dots of the visible content; none if the type has no dots. */
     public void forEachVisibleDot(DotConsumer action) {}
 
-    /** Whether any event is reflected on this object; one that was only asked for has none. */
+    /** Whether any event is reflected on this object; false if it was only looked up. */
     public final boolean isUsed() {
         return !clock().snapshot().isEmpty();
     }
@@ -228,24 +226,24 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /** Joins a row's content. */
     public abstract boolean join(Message.Row row, D content, DotCover senderSaw);
 
-    /** What remains when a scan finds this object absent at a peer that has seen so much; false if nothing changes. */
+    /** Joins the absence of this object, which a scan found at a peer at this version. Returns false if nothing changes. */
     public abstract boolean joinAbsence(VersionVector senderSaw);
 
-    /** Takes over what the same object holds at a peer that has seen the same and has something else. Returns the delta. */
+    /** Merges the content of this object at a diverged peer. Returns the delta. */
     public abstract D unite(ObjectEntry<T, D, C> theirs);
 
-    /** Whether nothing is left that anybody needs. */
+    /** Whether nothing is left that any replica needs. */
     abstract boolean isEmpty();
 
-    /** What a peer must have as well, if it is at the same version. */
+    /** Returns the fingerprint that every peer at the same version must have too. */
     public abstract Fingerprint visibleFingerprint(long secret);
 
-    /** What is visible and what is reflected: who has the same needs nothing of this object. */
+    /** Returns the fingerprint of the visible content and the clock. A peer with the same one needs nothing of this object. */
     Fingerprint fingerprint(long secret) {
         return visibleFingerprint(secret).plus(clockFingerprint(secret));
     }
 
-    /** What is reflected on this object. */
+    /** Returns the fingerprint of the clock. */
     final Fingerprint clockFingerprint(long secret) {
         long object = Fingerprint.hashName(name);
         Fingerprint[] sum = {Fingerprint.ZERO};
@@ -256,23 +254,23 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         return sum[0];
     }
 
-    /** Joins the content of a fresh event. */
+    /** Joins the content of a pushed event. */
     public final boolean joinDelta(D content) {
         return crdt.join(content);
     }
 
-    /** Removes what is seen here. */
+    /** Removes all content seen here. */
     public abstract D delete();
 
-    /** Takes back what own events from a number on have put here. Returns the delta that says what remains of the given one. */
+    /** Withdraws the content of local events from a number on. Returns the remainder of the delta. */
     public abstract D withdraw(D delta, ReplicaId self, long first);
 
-    /** How the visible fingerprint has changed since this was asked last. */
+    /** Returns the change of the visible fingerprint since the previous call. */
     final Fingerprint recount(long secret) {
         return count(visibleFingerprint(secret));
     }
 
-    /** Takes a visible fingerprint that is known; returns how it has changed. */
+    /** Sets the visible fingerprint to a known value, and returns its change. */
     final Fingerprint count(Fingerprint now) {
         Fingerprint difference = new Fingerprint(now.high() - countedHigh, now.low() - countedLow);
         countedHigh = now.high();
@@ -281,29 +279,29 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         return difference;
     }
 
-    /** Whether nothing has changed since the fingerprint was taken. */
+    /** Whether the object is unchanged since its fingerprint was computed. */
     final boolean isCounted() {
         return isCounted;
     }
 
-    /** Whether an application saw anything here when the fingerprint was asked last. */
+    /** Whether the object had visible content when its fingerprint was last computed. */
     public final boolean isVisible() {
         return countedHigh != 0 || countedLow != 0;
     }
 
-    /** Whether this is the first time that a search comes upon this object; searches have numbers of their own. */
+    /** Whether a search visits this object for the first time; each search has its own number. */
     final boolean isFoundFirstIn(int search) {
         boolean isFirst = foundIn != search;
         foundIn = search;
         return isFirst;
     }
 
-    /** The object itself, if it is operation-based. */
+    /** Returns the live object if it is operation-based. */
     public Optional<OperationObject<?, ?, ?, ?>> operations() {
         return Optional.empty();
     }
 
-    /** Notes that the visible fingerprint has to be asked again; returns whether nobody had noted that before. */
+    /** Marks the visible fingerprint as stale; returns whether it was current before. */
     final boolean markChanged() {
         boolean isFirst = isCounted;
         isCounted = false;

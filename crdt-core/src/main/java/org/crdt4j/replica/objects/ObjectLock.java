@@ -7,23 +7,23 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread at a time to an object: one that reads it without the replica's lock, or the one that holds that lock and may change the
- * object. What is guarded is a subclass, so a million objects need a million numbers for it, and no locks.
+ * The lock of one object. Its holder is either a reader without the replica's lock, or the thread that holds the replica's lock and may
+ * change the object. The guarded object extends this class, so the lock costs one number per object.
  *
- * <p>A reader has to do its work and leave: while it is in, it must wait for nothing else.
+ * <p>A reader must not wait for anything else while it holds this lock.
  */
 public abstract class ObjectLock {
 
-    /* 0 if nobody is in; else who is in, and whether anybody may be waiting. Whoever waits has said so before; so whoever leaves finds it
-     * out, and wakes all who wait anywhere, who try again: waiting is rare. Only who holds the replica's lock writes WRITER, so to that thread it says "I am
-     * in". */
+    /* The state is 0 if the lock is free; otherwise the kind of holder, and a flag for waiting threads. A thread sets the flag before it waits. A holder
+     * that finds the flag on release wakes all threads that wait for any object, and they retry; waiting is rare. Only the holder of the replica's lock
+     * writes WRITER, so that thread can tell that it already holds this lock. */
 
     private static final int FREE = 0;
     private static final int READER = 1;
     private static final int WRITER = 2;
     private static final int AWAITED = 4;
 
-    /* as a rule whoever is in leaves sooner than a thread could be put to sleep */
+    /* the holder usually releases the lock sooner than a thread could be parked */
     private static final int SPINS = 200;
 
     private static final ReentrantLock WAITING = new ReentrantLock();
@@ -40,15 +40,15 @@ public abstract class ObjectLock {
 
     private volatile int state;
 
-    /** Lets a reader in; false if somebody else has been in for a while. */
+    /** Acquires the lock for a reader; returns false if another thread still holds it after a short spin. */
     final boolean enter() {
         return STATE.compareAndSet(this, FREE, READER) || enterSoon(READER);
     }
 
     /**
-     * Lets the thread in that holds the replica's lock, as soon as no reader is.
+     * Acquires the lock for the holder of the replica's lock, as soon as no reader holds it.
      *
-     * @return false if it was in already
+     * @return false if this thread already held it
      */
     final boolean close() {
         while (!STATE.compareAndSet(this, FREE, WRITER)) {
@@ -63,7 +63,7 @@ public abstract class ObjectLock {
         return true;
     }
 
-    /** Whether somebody is in who may change the object. */
+    /** Whether a writer holds the lock. */
     final boolean isClosed() {
         return (state & WRITER) != 0;
     }
@@ -77,7 +77,7 @@ public abstract class ObjectLock {
         return false;
     }
 
-    /** Whoever is in leaves. */
+    /** Releases the lock. */
     final void leave() {
         if (((int) STATE.getAndSet(this, FREE) & AWAITED) != 0) {
             WAITING.lock();
@@ -89,7 +89,7 @@ public abstract class ObjectLock {
         }
     }
 
-    /** Waits until whoever is in leaves; somebody else may come in before the caller does. */
+    /** Waits until the holder releases the lock; another thread may acquire it before the caller. */
     final void awaitLeave() {
         WAITING.lock();
         try {

@@ -3,12 +3,12 @@ package org.crdt4j.replica.objects;
 
 import java.util.Objects;
 
-/** What the objects of an application may be called. */
+/** The rules for the names of application objects. */
 public final class ObjectNames {
 
     private ObjectNames() {}
 
-    /** Refuses a name that an application cannot use. */
+    /** Rejects a name that an application cannot use. */
     public static void check(String name) {
         if (Objects.requireNonNull(name, "object").isEmpty() || Retirements.isInternal(name)) {
             throw new IllegalArgumentException(

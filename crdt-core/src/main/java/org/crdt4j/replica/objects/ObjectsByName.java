@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** The objects of a replica by name. Guarded by the replica's lock, except for {@link #get}. */
 public final class ObjectsByName {
 
-    /* the same objects twice: finding one must not take longer the more there are, and scans and prefixes need an order */
+    /* two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
     private final Map<String, ObjectEntry<?, ?, ?>> byName = new ConcurrentHashMap<>();
     private final NavigableMap<String, ObjectEntry<?, ?, ?>> sorted = new TreeMap<>();
 
-    /** The object of a name, null if there is none. */
+    /** Returns the object with a name, null if there is none. */
     @Nullable
     ObjectEntry<?, ?, ?> get(String name) {
         return byName.get(name);
     }
 
-    /** Adds an object, or puts it in the place of another one of its name. */
+    /** Adds an object, replacing any other with its name. */
     void put(ObjectEntry<?, ?, ?> entry) {
         unindex(byName.put(entry.name(), entry));
         entry.isIndexed = true;
@@ -40,17 +40,17 @@ public final class ObjectsByName {
         }
     }
 
-    /** All objects, sorted by name. */
+    /** Returns all objects, sorted by name. */
     public Collection<ObjectEntry<?, ?, ?>> all() {
         return sorted.values();
     }
 
-    /** The objects named from {@code low} up to, and without, {@code high}; an empty {@code high} is the end. */
+    /** Returns the objects from {@code low} inclusive to {@code high} exclusive; an empty {@code high} means no bound. */
     public Collection<ObjectEntry<?, ?, ?>> between(String low, String high) {
         return (high.isEmpty() ? sorted.tailMap(low, true) : sorted.subMap(low, true, high, false)).values();
     }
 
-    /** The name that comes so many names after another, empty if there is none. */
+    /** Returns the name a given number of positions after another, empty if there is none. */
     public String nameAfter(String name, int names) {
         return between(name, "").stream()
                 .skip(names)
@@ -59,7 +59,7 @@ public final class ObjectsByName {
                 .orElse("");
     }
 
-    /** The application's objects whose names begin so, sorted. */
+    /** Returns the application's objects with a name prefix, sorted. */
     Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix) {
         return between(prefix, "").stream()
                 .takeWhile(entry -> entry.name().startsWith(prefix))

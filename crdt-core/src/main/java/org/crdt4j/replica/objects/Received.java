@@ -10,32 +10,32 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
-/** The events that are reflected on every object. The part without gaps is the version, which is kept in its short form as well. Not thread-safe. */
+/** The events that are reflected on every object. The part without gaps is the version, which is also cached in its short form. Not thread-safe. */
 public final class Received implements DotCover {
 
-    /* An event raises one entry of a version. What was left out of the short form still follows from the rest then, so the entry is put into it, which
-     * takes the same time however many replicas were retired. Only a new retirement, or one that is not covered yet, has it made again. */
+    /* An event raises one entry of the version. The entries left out of the short form still follow from the others, so only that entry is updated,
+     * in constant time for any number of retired replicas. The short form is only recomputed for a retirement that is new or not covered yet. */
 
     private final MutableCausalContext events = new MutableCausalContext();
     private final Retirements retirements;
 
-    /* of whom there is an event beyond the version */
+    /* the origins with an event beyond the version */
     private final Set<ReplicaId> gaps = new HashSet<>();
 
-    /* what peers had seen that lacked objects, or a part of them, which were emptied here for that; no event stands for it on the objects */
+    /* the versions of peers whose lack of content caused its removal here; no event on the objects records these removals */
     private VersionVector emptiedBy = VersionVector.empty();
 
-    /* null if it has to be made again */
+    /* null if it has to be recomputed */
     private @Nullable VersionVector version;
 
     private VersionVector shortVersion = VersionVector.empty();
 
-    /* whose entries were raised since the short version was made */
+    /* the origins whose entries were raised since the short version was computed */
     private final Set<ReplicaId> raised = new HashSet<>();
     private @Nullable ReplicaId raisedLast;
     private int shortenedBy;
 
-    /* whether the short version stays right if events are added: everything that it leaves out follows from the rest */
+    /* whether the short version stays correct when events are added: all entries that it leaves out follow from the others */
     private boolean isSteady;
 
     public Received(Retirements retirements) {
@@ -69,12 +69,12 @@ public final class Received implements DotCover {
         return events.snapshot();
     }
 
-    /** Takes note of all events of a replica up to a number; returns whether any is new. */
+    /** Adds all events of a replica up to a number; returns whether any is new. */
     public boolean fill(ReplicaId origin, long event) {
         return event > 0 && addInterval(origin, 1, event);
     }
 
-    /** Takes note of consecutive events of a replica; returns whether any is new. */
+    /** Adds consecutive events of a replica; returns whether any is new. */
     public boolean addInterval(ReplicaId origin, long first, long last) {
         boolean isNew = events.addInterval(origin, first, last);
         if (isNew) {
@@ -107,7 +107,7 @@ public final class Received implements DotCover {
         return !gaps.isEmpty();
     }
 
-    /** What peers had seen that lacked objects which were emptied here since, as far as that is beyond the version. */
+    /** Returns the versions of peers whose lack of objects emptied them here, as far as they exceed the local version. */
     public VersionVector emptiedBy() {
         if (!emptiedBy.isEmpty() && version().covers(emptiedBy)) {
             emptiedBy = VersionVector.empty();
@@ -115,7 +115,7 @@ public final class Received implements DotCover {
         return emptiedBy;
     }
 
-    /** Objects were emptied since a peer that had seen so much lacks them. */
+    /** Records that objects were emptied because a peer at this version lacks them. */
     public void emptiedBy(VersionVector seen) {
         emptiedBy = emptiedBy().join(seen);
     }
@@ -129,7 +129,7 @@ public final class Received implements DotCover {
         return present;
     }
 
-    /** The version without what follows from the rest of it, for others. */
+    /** Returns the version for peers, without the entries that follow from the others. */
     VersionVector shortVersion() {
         if (isSteady && shortenedBy == retirements.size()) {
             for (ReplicaId origin : raised) {

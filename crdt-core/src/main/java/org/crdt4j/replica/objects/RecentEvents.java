@@ -10,17 +10,17 @@ import org.crdt4j.replica.message.FreshEvent;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The latest fresh events, as they were pushed, for peers that have missed a few. Not thread-safe. */
+/** The latest pushed events, for peers that have missed a few. Not thread-safe. */
 public final class RecentEvents {
 
     private static final long MOST_BYTES = 1 << 20;
 
-    /* a peer that lacks more is better off with the objects as they are now */
+    /* for a peer that lacks more events, the current objects are cheaper */
     private static final int MOST_AGAIN = 512;
 
     private static final int FEWEST = 16;
 
-    /* A ring. The lengths stand beside the events, so that one goes without being read again: by then it is in no cache of the processor. */
+    /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
     private @Nullable FreshEvent[] events = new FreshEvent[FEWEST];
     private int[] lengths = new int[FEWEST];
     private final int most;
@@ -29,15 +29,15 @@ public final class RecentEvents {
     private long bytes;
 
     /**
-     * Keeps nothing yet.
+     * Creates an empty buffer.
      *
-     * @param most how many events at most
+     * @param most the maximum number of events
      */
     public RecentEvents(int most) {
         this.most = most;
     }
 
-    /** Keeps an event in place of the oldest ones. */
+    /** Adds an event, and evicts the oldest ones if necessary. */
     public void add(FreshEvent event) {
         if (most == 0) {
             return;
@@ -79,7 +79,7 @@ public final class RecentEvents {
         first = 0;
     }
 
-    /** Keeps none of those that are here. */
+    /** Removes all events. */
     public void clear() {
         Arrays.fill(events, null);
         size = 0;
@@ -87,10 +87,10 @@ public final class RecentEvents {
     }
 
     /**
-     * The events that a peer asks for, if that is what it wants, and they are few.
+     * Returns the events that a peer lacks, if it asks for events and there are few.
      *
-     * @param pull what the peer has
-     * @param received what this replica has
+     * @param pull the peer's request
+     * @param received the events that this replica has
      */
     public List<Message.Fresh> missedBy(Message.Pull pull, CausalContext received) {
         CausalContext beyond = pull.beyond();
@@ -103,7 +103,7 @@ public final class RecentEvents {
         return find(lost.isEmpty() ? missing : lost);
     }
 
-    /* Without those after the last event that the peer has of an origin: they were not lost, as a rule, but are on their way. */
+    /* Leaves out the events after the peer's last one of each origin: they are usually still in transit, not lost. */
     private static CausalContext before(CausalContext seen, CausalContext missing) {
         CausalContext.Builder before = new CausalContext.Builder();
         missing.forEachInterval((origin, first, last) -> {
@@ -114,7 +114,7 @@ public final class RecentEvents {
         return before.build();
     }
 
-    /** All events of some numbers, in the order in which they came here; empty if they are many, or not all of them are kept. */
+    /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */
     public List<Message.Fresh> find(CausalContext numbers) {
         List<Message.Fresh> found = new ArrayList<>();
         long count = 0;
@@ -124,7 +124,7 @@ public final class RecentEvents {
                 try {
                     found.add(event.written());
                 } catch (CrdtException | IllegalArgumentException refusal) {
-                    return List.of(); // then the peer gets the objects, of which parts can be left out
+                    return List.of(); // the peer then gets rows, which can leave out parts
                 }
                 count += event.last() - event.first() + 1;
             }

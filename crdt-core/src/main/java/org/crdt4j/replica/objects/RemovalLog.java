@@ -8,13 +8,13 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 
 /**
- * The dots that events have removed from one object lately. With it, a row for a peer that is a little behind says what was removed, however
- * much is left. Not thread-safe.
+ * The dots that recent events have removed from one object. A row for a peer that is slightly behind can then name the removed dots instead
+ * of all remaining ones. Not thread-safe.
  */
 public final class RemovalLog {
 
-    /* Parallel arrays: event `events[i]` of `makers[i]` removed the dots `lows[i]` to `highs[i]` of `origins[i]`. Old entries are dropped; then
-     * the log is of no use for a peer that has not seen the events in them. An entry for dots that were never here does no harm. */
+    /* Parallel arrays: event events[i] of makers[i] removed the dots lows[i] to highs[i] of origins[i]. Old entries are dropped; the log is
+     * then useless for a peer that has not seen their events. An entry for dots that were never here is harmless. */
 
     public static final int MOST = 1_024;
     private static final int FIRST = 8;
@@ -28,20 +28,20 @@ public final class RemovalLog {
     private int size;
 
     /**
-     * Begins a log.
+     * Creates an empty log.
      *
-     * @param start the events that are reflected on the object now; what they removed is not in the log
+     * @param start the events that are reflected on the object now; their removals are not in the log
      */
     public RemovalLog(VersionVector start) {
         this.start = start;
     }
 
-    /** Whether the log has all that was removed by events which a peer at this version has not seen. */
+    /** Whether the log has the removals of all events that a peer at this version has not seen. */
     public boolean isCompleteFor(VersionVector seen) {
         return seen.covers(start);
     }
 
-    /** Adds what an event has removed. */
+    /** Adds the dots that an event has removed. */
     public void add(ReplicaId maker, long event, CausalContext removed) {
         removed.forEachInterval((origin, low, high) -> add(maker, event, origin, low, high));
     }
@@ -81,7 +81,7 @@ public final class RemovalLog {
         System.arraycopy(highs, count, highs, 0, size);
     }
 
-    /** The dots that were removed by events which a peer at this version has not seen. */
+    /** Returns the dots removed by events that a peer at this version has not seen. */
     public CausalContext removedAfter(VersionVector seen) {
         MutableCausalContext removed = new MutableCausalContext();
         for (int index = 0; index < size; index++) {

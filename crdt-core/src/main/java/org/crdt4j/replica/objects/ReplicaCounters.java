@@ -10,10 +10,10 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 
-/** What a replica has counted since it was opened. Guarded by the replica's lock, except for {@link #peerVersion}. */
+/** The counters of a replica since it was opened. Guarded by the replica's lock, except for {@link #peerVersion}. */
 public final class ReplicaCounters {
 
-    /** A part of a message that was not taken. */
+    /** A refused part of a message. */
     public record RefusedPart(String object, CrdtException reason) {}
 
     /* by the ordinal of the metric */
@@ -38,18 +38,18 @@ public final class ReplicaCounters {
         return counts[what.ordinal()];
     }
 
-    /** Counts a message that was refused. */
+    /** Counts a refused message. */
     public void refused(CrdtException refusal) {
         refused.merge(refusal.getClass().getSimpleName(), 1L, Long::sum);
     }
 
-    /** Counts what was refused of a message of which the rest was taken. */
+    /** Counts a refused part of a message whose other parts were accepted. */
     public void refused(String object, CrdtException refusal) {
         refused(refusal);
         refusedParts.add(new RefusedPart(object, refusal));
     }
 
-    /** What parts of messages were refused since the last call. */
+    /** Returns the parts refused since the previous call. */
     public List<RefusedPart> takeRefusedParts() {
         if (refusedParts.isEmpty()) {
             return List.of();
@@ -59,7 +59,7 @@ public final class ReplicaCounters {
         return taken;
     }
 
-    /** By the name of the refusal, how often there was one. */
+    /** Returns the number of refusals by exception name. */
     public Map<String, Long> refused() {
         return Collections.unmodifiableMap(refused);
     }
@@ -68,17 +68,17 @@ public final class ReplicaCounters {
         return refused.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Notes the version of the peer that sent its version last. */
+    /** Records the latest version received from any peer. */
     public void peerVersion(VersionVector version) {
         peerVersion = version;
     }
 
-    /** The version of the peer that sent its version last. */
+    /** Returns the latest version received from any peer. */
     public VersionVector peerVersion() {
         return peerVersion;
     }
 
-    /** By replica, how many events that peer had which are not covered by a version. */
+    /** Returns, for each origin, how many events that peer had beyond a version. */
     public Map<ReplicaId, Long> behind(VersionVector version) {
         Map<ReplicaId, Long> behind = new TreeMap<>();
         peerVersion.forEach((origin, event) -> {

@@ -27,7 +27,7 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 
-/** What a replica knows: its objects, what it has received, and which object changed when. Guarded by the replica's lock, but for {@link #find} and {@link #prepare}. */
+/** The state of a replica: its objects, the received events, and the change index. Guarded by the replica's lock, except for {@link #find} and {@link #prepare}. */
 public final class ReplicaState {
 
     /* received: the numbers of all events that are reflected here; its part without gaps is the version. Invariants:
@@ -47,7 +47,7 @@ public final class ReplicaState {
 
     private final ObjectsByName objects = new ObjectsByName();
 
-    /* those of them that cannot be read here; whether there are any is asked without the lock */
+    /* the objects that cannot be read here; isEmpty is called without the lock */
     private final Map<String, UnreadableEntry> unreadable = new ConcurrentSkipListMap<>();
 
     private final Visibility visibility;
@@ -59,7 +59,7 @@ public final class ReplicaState {
     private final Retirements retirements = new Retirements();
     private final Received received = new Received(retirements);
 
-    /* of whom events may be reflected on an object that are beyond the version */
+    /* the origins of events that may be reflected on an object but are beyond the version */
     private final Set<ReplicaId> ahead = new HashSet<>();
 
     private final Consumer<ObjectEntry<?, ?, ?>> created;
@@ -68,7 +68,7 @@ public final class ReplicaState {
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final Assemblies assemblies;
 
-    /* asked for without the lock */
+    /* read without the lock */
     private volatile ReplicaId id;
 
     private long lastEvent;
@@ -158,12 +158,12 @@ public final class ReplicaState {
         return received.version();
     }
 
-    /** What could not be sent or kept. */
+    /** Returns the objects that could not be sent or stored. */
     public UnencodableObjects withheld() {
         return withheld;
     }
 
-    /** Objects of which some pieces have come. */
+    /** Returns the rows of which some pieces have arrived. */
     public Assemblies assemblies() {
         return assemblies;
     }
@@ -176,7 +176,7 @@ public final class ReplicaState {
         return retirements;
     }
 
-    /** The version without what follows from the rest of it, for others. */
+    /** Returns the version for peers, without the entries that follow from the others. */
     public VersionVector shortVersion() {
         return received.shortVersion();
     }
@@ -189,7 +189,7 @@ public final class ReplicaState {
         return lastEvent;
     }
 
-    /** Whether an update is being made, by the very thread that asks. */
+    /** Whether the calling thread is inside an update. */
     public boolean isUpdating() {
         return updating;
     }
@@ -198,7 +198,7 @@ public final class ReplicaState {
         updating = isUpdating;
     }
 
-    /** What beside the objects has to be kept. */
+    /** Returns the data to store in addition to the objects. */
     public Message.Mark mark() {
         return new Message.Mark(openings, lastEvent, received.snapshot(), floor);
     }
@@ -210,17 +210,17 @@ public final class ReplicaState {
         restoreLastEvent(mark.lastEvent());
     }
 
-    /** Notes that this replica lives once more, so that its answers are not mistaken for those of its life before. */
+    /** Records a new opening, so that its answers are not confused with those of the previous one. */
     public void reopen() {
         openings++;
     }
 
-    /** Notes how many replicas have acted under this identity before, for the same reason. */
+    /** Records how many replicas have used this identity before, for the same reason. */
     public void beginLife(long livesBefore) {
         openings = livesBefore;
     }
 
-    /** A name for an answer that no other has. */
+    /** Returns a unique id for an answer. */
     public Message.AnswerId nextAnswer() {
         return new Message.AnswerId(id, (openings << ANSWER_BITS) + ++answersMade);
     }
@@ -234,7 +234,7 @@ public final class ReplicaState {
         return Optional.ofNullable(objects.get(name));
     }
 
-    /** The objects of which an application sees anything. */
+    /** Passes on the objects with visible content. */
     public void forEachVisible(Consumer<ObjectEntry<?, ?, ?>> action) {
         startingWith("").filter(ObjectEntry::isVisible).forEach(action);
     }
@@ -243,36 +243,36 @@ public final class ReplicaState {
         return entry.isIndexed;
     }
 
-    /** Whether some events are reflected on an object. */
+    /** Whether the given events are reflected on an object. */
     public boolean reflects(ObjectEntry<?, ?, ?> entry, CausalContext events) {
         return events.isEmpty()
                 || received.covers(events)
                 || received.snapshot().join(entry.clock().snapshot()).covers(events);
     }
 
-    /** All objects by name. */
+    /** Returns all objects by name. */
     public ObjectsByName objects() {
         return objects;
     }
 
-    /** The application's objects whose names begin so, sorted; it sees something of those that are visible. */
+    /** Returns the application's objects with a name prefix, sorted, including invisible ones. */
     public Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix) {
         visibleFingerprint();
         return objects.startingWith(prefix);
     }
 
-    /** A new object that does not belong to this replica yet. */
+    /** Creates an object that is not added to this replica yet. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
             String name, CrdtType<T, D, C> type) {
         return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()), batchLimits);
     }
 
-    /** A copy of an object, which does not belong to this replica, but mints numbers of it. */
+    /** Returns a copy of an object that is not part of this replica, but takes event numbers from it. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> copy(ObjectEntry<T, D, C> entry) {
         return entry.copy(ObjectContext.copyOf(this, entry));
     }
 
-    /** Closes an object to readers, and takes it in if it is new. */
+    /** Closes an object to readers, and adds it if it is new. */
     public void add(ObjectEntry<?, ?, ?> entry) {
         visibility.close(entry);
         if (!entry.isIndexed && objects.get(entry.name()) == null) {
@@ -289,12 +289,12 @@ public final class ReplicaState {
         created.accept(entry);
     }
 
-    /** Has the changes of an object reported, if anybody listens to its name. */
+    /** Observes the changes of an object, if there is a listener for its name. */
     public void observe(ObjectEntry<?, ?, ?> entry) {
         created.accept(entry);
     }
 
-    /** Puts an object in the place of another form of it, with the same clock. */
+    /** Replaces an object with another representation of it that has the same clock. */
     public void replace(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
         forget(before);
         visible.forget(before);
@@ -311,12 +311,12 @@ public final class ReplicaState {
         }
     }
 
-    /** The objects that cannot be read here, by name. */
+    /** Returns the objects that cannot be read here, by name. */
     public Map<String, UnreadableEntry> unreadable() {
         return unreadable;
     }
 
-    /** Goes on under another identity; what the one before has made stays what it is. */
+    /** Switches to another identity; the events of the previous one stay unchanged. */
     public void become(ReplicaId next, long lastEventOfIt) {
         id = next;
         lastEvent = lastEventOfIt;
@@ -330,13 +330,13 @@ public final class ReplicaState {
         visibility.publish();
     }
 
-    /** Mints the number of a change that has minted none. */
+    /** Allocates an event number for a change that has created no dot. */
     public long nextEvent() {
         lastEvent = Math.addExact(lastEvent, 1);
         return lastEvent;
     }
 
-    /** Mints the numbers of what a mutator does to an object; returns the first. */
+    /** Allocates event numbers for a mutator of an object; returns the first. */
     long nextEvents(MutableCausalContext objectClock, int count) {
         if (!updating) {
             throw new IllegalStateException(
@@ -347,7 +347,7 @@ public final class ReplicaState {
         return lastEvent - count + 1;
     }
 
-    /** Takes back numbers that nobody has heard of. */
+    /** Releases event numbers that were never published. */
     public void forgetEventsAfter(long event) {
         lastEvent = event;
     }
@@ -365,7 +365,7 @@ public final class ReplicaState {
         entry.noteRemovals(delta, id, lastEvent);
     }
 
-    /** Joins what a fresh event is on one object, which was checked to follow on what is reflected here. */
+    /** Joins the part of a pushed event on one object. The caller has checked that its predecessor is reflected. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void join(
             ObjectEntry<T, D, C> entry, D delta, ReplicaId origin, long event) {
         CausalContext context = entry.contextOf(delta);
@@ -386,7 +386,7 @@ public final class ReplicaState {
         entry.noteRemovals(delta, origin, event);
     }
 
-    /** Notes in the index what an object's clock has gained. */
+    /** Updates the change index after an object's clock has grown. */
     public void reindex(ObjectEntry<?, ?, ?> entry, VersionVector clockBefore) {
         changed(entry);
         entry.clock().vector().forEach((origin, event) -> reindex(entry, origin, clockBefore.get(origin)));
@@ -402,7 +402,7 @@ public final class ReplicaState {
         }
     }
 
-    /** Drops what has been empty long enough, and is known to be complete here. Returns how many objects. Looks at empty ones only. */
+    /** Drops the objects that are complete here and have been empty long enough; returns their number. Visits only empty ones. */
     public int collect(long nowMillis, long retentionMillis) {
         visibleFingerprint();
         List<ObjectEntry<?, ?, ?>> dropped = emptyObjects.emptyFor(retentionMillis, nowMillis).stream()
@@ -419,17 +419,17 @@ public final class ReplicaState {
         return dropped.size();
     }
 
-    /** The operation-based objects; they are never dropped. */
+    /** Returns the operation-based objects; they are never dropped. */
     public List<OperationObject<?, ?, ?, ?>> operationBased() {
         return operationBased;
     }
 
-    /** What is visible on all objects: equal at replicas of equal version, whatever either has compacted or collected. */
+    /** Returns the fingerprint of all visible content: equal at equal versions, regardless of compaction and dropped objects. */
     public Fingerprint visibleFingerprint() {
         return visible.fingerprint();
     }
 
-    /** The content of a range of names, byte by byte. Takes as long as encoding all of it. */
+    /** Returns the fingerprint of the encoded content of a range of names. Takes as long as encoding it. */
     public Fingerprint contentFingerprint(String low, String high) {
         Fingerprint sum = Fingerprint.ZERO;
         for (ObjectEntry<?, ?, ?> entry : objects.between(low, high)) {
@@ -441,26 +441,26 @@ public final class ReplicaState {
         return sum;
     }
 
-    /** Notes the fingerprint of an object that has just come, so that it need not be counted. */
+    /** Sets the fingerprint of an object that has just arrived, so that it need not be computed. */
     public void count(ObjectEntry<?, ?, ?> entry, Fingerprint fingerprint) {
         visible.count(entry, fingerprint);
     }
 
-    /** Brings an object into a smaller form, which may be nothing, see {@link Crdt#compact}. */
+    /** Compacts an object, possibly to nothing, see {@link Crdt#compact}. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void compact(
             ObjectEntry<T, D, C> entry, VersionVector stable) {
         entry.compact(stable);
         emptyObjects.compacted(entry);
     }
 
-    /** What is visible in a range of names, and what is reflected there: if both are equal, nothing in the range needs to be sent. */
+    /** Returns the fingerprint of the visible content and the clocks in a range. If it equals the peer's, nothing has to be sent. */
     public Fingerprint rangeFingerprint(String low, String high) {
         return objects.between(low, high).stream()
                 .map(entry -> entry.fingerprint(secret))
                 .reduce(Fingerprint.ZERO, Fingerprint::plus);
     }
 
-    /** Has to be called after every change of an object. */
+    /** Must be called after every change of an object. */
     public void changed(ObjectEntry<?, ?, ?> entry) {
         visible.changed(entry);
         if (entry.name().equals(Retirements.OBJECT) && entry.hold(Crdt::value) instanceof Collection<?> elements) {
@@ -469,8 +469,8 @@ public final class ReplicaState {
     }
 
     /**
-     * Whether what is visible here can be compared: nothing is reflected beyond the version, as by an event that came early or a row of an
-     * answer that is not complete, and everything can be read.
+     * Whether the visible content can be compared: all objects are readable, and none reflects events beyond the version, as it does after
+     * an early event or an incomplete answer.
      */
     public boolean isSettled() {
         ahead.removeIf(origin -> index.last(origin) <= received.contiguous(origin));

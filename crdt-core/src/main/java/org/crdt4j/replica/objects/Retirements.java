@@ -14,17 +14,15 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which replicas were retired, and what that saves: a version leaves out the entries that follow from the rest of it. Not thread-safe.
- */
+/** Tracks the retired replicas, so that a version can leave out the entries that follow from its other entries. Not thread-safe. */
 public final class Retirements {
 
-    /* A retirement is an event like any other, by somebody who had everything of the retired replica up to a number. No push tells it, so
-     * others cover it only by a whole answer of one who covers it. Hence whoever covers it has everything up to that number as well
-     * (I4 of the replica's state), and its version need not say so. Nobody has to agree, and nobody is waited for: events that turn up
-     * later are an entry again, until the next retirement covers them. docs/decisions/0018 compares this with a vote. */
+    /* A retirement is an ordinary event of a replica that had all events of the retired one up to a number. It is never pushed, so
+     * another replica covers it only after a complete answer from one that covers it. That replica then has those events too (I4 in
+     * ReplicaState), and its version need not list them. No agreement and no waiting are needed: events that appear later are an entry
+     * again, until the next retirement covers them. docs/decisions/0018 compares this with a vote. */
 
-    /** The object that has the retirements; no application sees it. */
+    /** The name of the internal object that holds the retirements. */
     public static final String OBJECT = "\u0000retired";
 
     private static final String INTERNAL = "\u0000";
@@ -32,10 +30,10 @@ public final class Retirements {
     /**
      * One retirement.
      *
-     * @param gone who was retired
-     * @param last up to which event of it everything was there
-     * @param by who has retired it
-     * @param event with which event
+     * @param gone the retired replica
+     * @param last the event up to which the author had all its events
+     * @param by the author of the retirement
+     * @param event the author's event
      */
     public record Retirement(ReplicaId gone, long last, ReplicaId by, long event) {
 
@@ -44,7 +42,7 @@ public final class Retirements {
                     + VersionVector.of(by, event).toText();
         }
 
-        /* what a member of ill will may have put there is passed over */
+        /* malformed elements, which a faulty member may have added, are ignored */
         private static Optional<Retirement> parse(Object element) {
             String[] parts = element instanceof String text ? text.split(" ", -1) : new String[0];
             if (parts.length != 2) {
@@ -67,18 +65,18 @@ public final class Retirements {
         }
     }
 
-    /* what the object has, and what it says: by who is gone, and by who says so, there in the order of its events */
+    /* the elements of the object and their meaning; also indexed by retired replica, and by author in the order of its events */
     private final Map<Object, Optional<Retirement>> read = new HashMap<>();
     private final Map<ReplicaId, List<Retirement>> ofGone = new HashMap<>();
     private final Map<ReplicaId, List<Retirement>> byAuthor = new HashMap<>();
     private int size;
 
-    /** Whether an object is none of the application's. */
+    /** Whether an object is internal. */
     public static boolean isInternal(String name) {
         return name.startsWith(INTERNAL);
     }
 
-    /** Takes the content of the object, which only grows. Takes time for what is new. */
+    /** Reads the content of the object, which only grows. Parses only new elements. */
     void read(Collection<?> elements) {
         for (Object element : elements) {
             if (!read.containsKey(element)) {
@@ -104,7 +102,7 @@ public final class Retirements {
         return byAuthor.values().stream().flatMap(List::stream).toList();
     }
 
-    /** How many there are. */
+    /** Returns the number of retirements. */
     public int size() {
         return size;
     }
@@ -113,12 +111,12 @@ public final class Retirements {
         return ofGone.containsKey(replica);
     }
 
-    /** Whether a replica was retired by another one, under whatever incarnation of that. */
+    /** Whether a replica was retired by any incarnation of another one. */
     public boolean isBy(ReplicaId replica, ReplicaId by) {
         return ofGone.getOrDefault(replica, List.of()).stream().anyMatch(each -> each.by.id() == by.id());
     }
 
-    /** Up to which event of a replica everything was there when it was retired last, 0 if it was not. */
+    /** Returns the last event of a replica that its latest retirement covers, 0 if it was not retired. */
     long last(ReplicaId replica) {
         long last = 0;
         for (Retirement each : ofGone.getOrDefault(replica, List.of())) {
@@ -127,13 +125,13 @@ public final class Retirements {
         return last;
     }
 
-    /** Whether a replica was retired by another one up to an event that is not its last. */
+    /** Whether another replica has retired it, but only up to an earlier event. */
     public boolean isOutdated(ReplicaId replica, ReplicaId by, long event) {
         return ofGone.getOrDefault(replica, List.of()).stream()
                 .anyMatch(each -> each.by.equals(by) && each.last < event);
     }
 
-    /** Whether a version covers that a replica was retired. */
+    /** Whether a version covers a retirement of a replica. */
     public boolean isCovered(ReplicaId replica, VersionVector version) {
         for (Retirement each : ofGone.getOrDefault(replica, List.of())) {
             if (version.covers(each.by, each.event)) {
@@ -154,13 +152,13 @@ public final class Retirements {
         return true;
     }
 
-    /** A version with what follows from it, as far as that is known here. */
+    /** Adds the entries that follow from a version, by the retirements known here. */
     public VersionVector complete(VersionVector version) {
         return byAuthor.isEmpty() ? version : complete(version, null);
     }
 
-    /* The least fixpoint: a retirement may be covered only thanks to another one. Two that cover each other, which nobody honest can
-     * make, say nothing. Retirements that the reader does not know do not count. */
+    /* Computes the least fixpoint: one retirement may be covered only through another. Two that cover each other, which no correct
+     * replica creates, add nothing. Retirements that the reader does not know are ignored. */
     private VersionVector complete(VersionVector version, @Nullable VersionVector reader) {
         Map<ReplicaId, Long> more = new HashMap<>();
         Deque<ReplicaId> authors = new ArrayDeque<>();
@@ -183,10 +181,10 @@ public final class Retirements {
     }
 
     /**
-     * A version without what follows from the rest.
+     * Removes the entries of a version that follow from the others.
      *
      * @param version a complete version
-     * @param reader what its reader has seen, complete; so it knows the retirements that this covers
+     * @param reader the complete version of the receiver, which knows the retirements that this covers
      * @return the shorter version, or the same if nothing can be left out
      */
     public VersionVector shorten(VersionVector version, VersionVector reader) {

@@ -15,27 +15,24 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The content of an object that is too large for one row, in slices, as it was at one moment. Needs no lock: the store that they are made from
- * does not change.
- */
+/** Encodes a snapshot of an object that is too large for one row, in slices. Needs no lock, since the store does not change. */
 public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
 
-    /* Each slice has the live dots between two places of the line of events. A stretch of the line is divided until what is in it fits. Only
-     * one is looked at at a time, so no more than a fraction of the object is ever copied, and that by reference. */
+    /* Each slice has the live dots between two positions of a FlatEventIndex. A stretch is divided until its content fits. Only one
+     * stretch is processed at a time, so only a fraction of the object is ever copied, and only by reference. */
 
     private static final int MOST_PARTS = 16;
 
     /**
      * A slice.
      *
-     * @param clock covers all dots in it and in those before; that of the last one covers all that the object's does
+     * @param clock covers all dots in this and the earlier slices; in the last slice, it covers the object's clock
      * @param content the encoded store
      */
-    @SuppressWarnings("ArrayRecordComponent") // a carrier; slices are never compared
+    @SuppressWarnings("ArrayRecordComponent") // slices are never compared
     record Slice(VersionVector clock, byte[] content) {}
 
-    /* a stretch of the line, and a store that has what is in it, and perhaps more */
+    /* a stretch of the index, and a store with at least its content */
     private record Stretch<S>(S store, boolean isExact, FlatEventIndex.Place from, FlatEventIndex.Place to) {}
 
     private final WireFormat<S> format;
@@ -47,14 +44,14 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
     private final Deque<Stretch<S>> left = new ArrayDeque<>();
 
     /**
-     * The slices of a store.
+     * Creates the iterator over the slices of a store.
      *
-     * @param format how it is written
+     * @param format the format of the store
      * @param store the store, which does not change
      * @param clock covers all of its dots
-     * @param codec for the content
-     * @param batchLimits how large slices are
-     * @param lost told of entries that cannot be encoded, which are then left out; null if there must be none
+     * @param codec decodes the content
+     * @param batchLimits the size limit of a slice
+     * @param lost receives the failure for each entry that cannot be encoded, which is then left out; null to throw instead
      */
     Slices(
             WireFormat<S> format,
@@ -78,7 +75,7 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
     }
 
     /**
-     * The next slice.
+     * Returns the next slice.
      *
      * @throws LimitExceededException if a single entry is too large for a message
      */
@@ -97,15 +94,15 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
         throw new NoSuchElementException("all slices were made");
     }
 
-    /* null if it was too large, and its parts are what is to be done next */
+    /* returns null if it was too large; its parts are then processed next */
     private byte @Nullable [] encodeOrDivide(S content, Stretch<S> stretch) {
         FlatEventIndex.Sample sample = line.sample(content, stretch.from);
         if (sample.dots() <= partDots) {
             try {
                 return partCodec.encode(format, content);
             } catch (LimitExceededException tooLarge) {
-                /* it is divided, if it can be */
-            } catch (RuntimeException failure) { // of a value of the application, which is found by dividing
+                /* it is divided, if possible */
+            } catch (RuntimeException failure) { // caused by an application value; dividing isolates it
                 if (lost == null) {
                     throw failure;
                 }
@@ -125,7 +122,7 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
         return null;
     }
 
-    /* what cannot be divided may take a whole message */
+    /* an indivisible part may fill a whole message */
     private byte[] encodeEntry(S content) {
         try {
             return codec.encode(format, content);

@@ -9,34 +9,34 @@ import org.crdt4j.replica.message.EventsAhead;
 import org.crdt4j.replica.message.ProtocolLevel;
 
 /**
- * The decisions on which "nothing is lost" rests, each a pure function. docs/sync-protocol.md explains them; the simulation breaks
- * them one at a time and shows that each is needed.
+ * The decisions that guarantee that nothing is lost, each a pure function. docs/sync-protocol.md explains them; the simulation breaks them
+ * one at a time to show that each is needed.
  */
 public class SyncRules {
 
     public static final long MOST_EVENTS = 1L << 48;
 
-    /** Whether a peer that has seen so little needs a scan, because events that it lacks may have left the change index. */
+    /** Whether a peer at this version needs a scan, because events that it lacks may have left the change index. */
     public boolean isBelowFloor(VersionVector seen, VersionVector floor) {
         return !seen.covers(floor);
     }
 
-    /** The floor after a scan: what the peer no longer indexes is not indexed here either. */
+    /** Returns the floor after a scan: events that the peer no longer indexes are not indexed here either. */
     public VersionVector inheritFloor(VersionVector mine, VersionVector theirs) {
         return mine.join(theirs);
     }
 
-    /** What the sender of a row has seen: not only what it still knows of this object, but all events up to its header. */
+    /** Returns what the sender of a row has seen: the object's clock, and all events up to the header. */
     public DotCover senderSaw(VersionVector clock, DotCover header) {
         return header.or(clock);
     }
 
-    /** What this replica has seen of an object: not only what it still knows of it, but all events up to its version. */
+    /** Returns what this replica has seen of an object: its clock, and all received events. */
     public DotCover receiverSaw(MutableCausalContext clock, DotCover received) {
         return received.or(clock);
     }
 
-    /** Whether an event comes too early, since an earlier one of its origin on the same object has not come yet. */
+    /** Whether an event is too early, because the previous one of its origin on the same object has not arrived. */
     public boolean isHole(long previous, long known) {
         return previous > known;
     }
@@ -46,12 +46,12 @@ public class SyncRules {
         return ready == parts;
     }
 
-    /** Whether objects that were changed together by an event that a peer lacks have to be sent to it together. */
+    /** Whether objects that were changed together by an event that a peer lacks must be sent in one message. */
     public boolean travelTogether() {
         return true;
     }
 
-    /** Whether readers of an object that is being changed wait until all that belongs to the change is done. */
+    /** Whether readers of an object that is being changed wait until the whole change is done. */
     public boolean waitForTheWhole() {
         return true;
     }
@@ -61,37 +61,37 @@ public class SyncRules {
         return received == total;
     }
 
-    /** What somebody has seen whose version leaves out what follows from retirements. */
+    /** Returns what a replica has seen, given its short version. */
     public VersionVector seenBy(VersionVector version, Retirements retirements) {
         return retirements.complete(version);
     }
 
-    /** Whether a retirement is told by whole answers only, so that nobody covers it who lacks what it stands for. */
+    /** Whether retirements spread only by complete answers, so that no replica covers one without the retired replica's events. */
     public boolean retiresByAnswersOnly() {
         return true;
     }
 
-    /** Which messages this replica reads, and says that it does, see {@link ProtocolLevel}. */
+    /** Returns the level that this replica reads and announces, see {@link ProtocolLevel}. */
     public long protocolLevel() {
         return ProtocolLevel.NEWEST;
     }
 
-    /** What a peer has on all objects beyond its version, of all that has come there: some events wait for others, and have no effect yet. */
+    /** Returns the events beyond a peer's version that it has applied, without the waiting ones. */
     public CausalContext effective(CausalContext beyond) {
         return EventsAhead.effective(beyond);
     }
 
-    /** Whether nobody can have made so many events: a million a second for nine years. Whoever believed it would count all that follows as seen. */
+    /** Whether an event number is implausible: a million events per second for nine years. A replica that accepted it would treat all later events as seen. */
     public boolean isImpossible(long event) {
         return event > MOST_EVENTS;
     }
 
-    /** Whether this version of the application has a type; simulations mix versions. */
+    /** Whether this version of the application knows a type; simulations mix versions. */
     public boolean hasType(String name) {
         return true;
     }
 
-    /** Whether somebody else has acted under this replica's identity, or this replica has forgotten events. */
+    /** Whether another replica has used this identity, or this replica has lost events. */
     public boolean isDuplicate(long heardOfOwnEvents, long ownEvents) {
         return heardOfOwnEvents > ownEvents;
     }

@@ -11,7 +11,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Article;
 
 /**
- * Objects that could not be encoded when they were to be sent or kept. All others go on; these are tried again each time. Guarded by the
+ * The objects that could not be encoded for sending or storing. They are retried each time, and do not block other objects. Guarded by the
  * replica's lock.
  */
 public final class UnencodableObjects {
@@ -22,7 +22,7 @@ public final class UnencodableObjects {
     private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, Long> failures = new HashMap<>();
 
-    /** Notes that an object, or something in it, could not be encoded, and tells people if that is new. */
+    /** Records that an object or a part of it could not be encoded, and logs it the first time. */
     public void add(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
         String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
                 ? String.valueOf(failure.getMessage())
@@ -39,7 +39,7 @@ public final class UnencodableObjects {
         }
     }
 
-    /** The reason to withhold an object from a peer of the first release. */
+    /** Returns the exception for an object that is too large for a peer of the first release. */
     public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
         return new LimitExceededException(
                 "'" + entry.name() + "', " + Article.with(entry.type().name())
@@ -47,18 +47,18 @@ public final class UnencodableObjects {
                         + " the peer");
     }
 
-    /** How often something could not be encoded, by the name of the failure. */
+    /** Returns the number of encoding failures by exception name. */
     public Map<String, Long> failures() {
         return failures;
     }
 
     /**
-     * The version that a peer has after an answer without some objects: it covers no event on them that the peer had not seen before.
+     * Returns the version that a peer has after an answer without some objects: it covers no new event on those objects.
      *
-     * @param reached the version that it would have with them
-     * @param since what it had seen
+     * @param reached the version that the peer would have with them
+     * @param since the peer's previous version
      * @param missing the objects
-     * @param retirements of which a version that covers them says more
+     * @param retirements the retirements, since a version that covers one implies further events
      */
     public static VersionVector without(
             VersionVector reached,

@@ -24,8 +24,8 @@ import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that cannot be read here, as its type or the class of a value is not registered. Its clock is that of any other object; its
- * content are the {@linkplain KeptMessages messages} about it.
+ * An object that cannot be read here, because its type or the class of a value is not registered. It has a clock like any other object; its
+ * content is the {@linkplain KeptMessages messages} about it.
  */
 public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, UnreadableEntry.Nothing, Object> {
 
@@ -39,24 +39,24 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         this.reason = reason;
     }
 
-    /** Keeps a message. */
+    /** Adds a message. */
     public void add(Message message) {
         add(message, List.of());
     }
 
-    /** Keeps the last piece of a row, with the contents of its other pieces. */
+    /** Adds the last piece of a row, with the contents of its other pieces. */
     public void add(Message message, List<byte[]> otherPieces) {
         messages.add(message, otherPieces);
         isRead = false;
     }
 
-    /** Takes back the next of the messages that were {@linkplain KeptMessages#stored stored}. */
+    /** Restores the next {@linkplain KeptMessages#stored stored} message. */
     public void restore(Message message) {
         messages.restore(message);
         isRead = false;
     }
 
-    /** Whether anything has come since this was asked last. */
+    /** Whether a message has arrived since the previous call. */
     public boolean beginReading() {
         boolean isNew = !isRead;
         isRead = true;
@@ -67,12 +67,12 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         return messages;
     }
 
-    /** Whether one row has all of it. */
+    /** Whether one row has the whole content. */
     public boolean isWhole() {
         return messages.whole() != null;
     }
 
-    /** What is missing here. */
+    /** Returns the exception that names the missing type or class. */
     public CrdtException reason() {
         return reason;
     }
@@ -81,7 +81,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         reason = newReason;
     }
 
-    /** Says why this object cannot be read. */
+    /** Returns an exception that explains why this object cannot be read. */
     public IncompatibleTypeException refusal() {
         return new IncompatibleTypeException(
                 "'" + name() + "' cannot be read here, and is kept as it came: " + reason.getMessage());
@@ -106,7 +106,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         return false;
     }
 
-    /** The object as one row, if there is one that has all of it; see {@link KeptMessages#whole}. */
+    /** Returns the object as one row, if a kept row has all of it; see {@link KeptMessages#whole}. */
     @Override
     public Message.Row row(VersionVector peerSaw, Codec codec) {
         byte[] whole = messages.whole();
@@ -116,7 +116,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         return new Message.Row(name(), type().name(), clock().vector(), CausalContext.empty(), whole);
     }
 
-    /* what is kept came in messages, so each part of it fits into one */
+    /* the kept content arrived in messages, so each part fits into one */
     @Override
     public Iterator<Message.Row> pieces(VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
         throw refusal();
@@ -162,13 +162,13 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         return messages.isEmpty();
     }
 
-    /* what is visible cannot be told from bytes, so a replica with such an object compares itself with none, see ReplicaState.isSettled */
+    /* the visible content is unknown, so a replica with such an object does not compare fingerprints, see ReplicaState.isSettled */
     @Override
     public Fingerprint visibleFingerprint(long secret) {
         return Fingerprint.ZERO;
     }
 
-    /* equal only to that of another one that keeps the same bytes */
+    /* equal only to that of another unreadable entry with the same bytes */
     @Override
     Fingerprint fingerprint(long secret) {
         Fingerprint[] sum = {clockFingerprint(secret)};
@@ -176,7 +176,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         for (byte[] content : messages.contents()) {
             sum[0] = sum[0].plus(Fingerprint.of(secret, object, content));
         }
-        /* what a sender had seen and does not have is removed, so the same contents may mean something else */
+        /* dots that a sender had seen and lacks are removed, so equal contents may differ in meaning */
         for (Message message : messages.all()) {
             messages.seenBy(message)
                     .forEach((origin, event) ->
@@ -195,7 +195,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         throw refusal();
     }
 
-    /** The change that nobody can make. */
+    /** The delta of an unreadable object, which cannot be changed. */
     enum Nothing implements Delta<Nothing> {
         /** Changes nothing. */
         INSTANCE;
@@ -211,7 +211,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         }
     }
 
-    /** Stands for the live object. */
+    /** A placeholder for the live object. */
     static final class Content implements Crdt<Nothing, Object> {
 
         @Override

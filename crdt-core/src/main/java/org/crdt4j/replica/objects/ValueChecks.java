@@ -3,10 +3,10 @@ package org.crdt4j.replica.objects;
 
 import org.jspecify.annotations.Nullable;
 
-/** Checks the values that mutators of the application put into an object, before they do. Guarded by the replica's lock. */
+/** Checks values before the application's mutators put them into an object. Guarded by the replica's lock. */
 public final class ValueChecks {
 
-    /* null if all values were checked before, as those that come through the handles of the built-in types */
+    /* null if all values were already checked, as the handles of the built-in types do */
     private @Nullable Admission admission;
 
     /** Runs mutators whose values have to be checked. */
@@ -20,7 +20,7 @@ public final class ValueChecks {
         }
     }
 
-    /** Refuses a value that could not be sent. */
+    /** Rejects a value that could not be sent. */
     void check(Object value) {
         Admission present = admission;
         if (present != null) {

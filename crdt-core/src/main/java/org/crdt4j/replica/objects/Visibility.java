@@ -11,14 +11,14 @@ import org.crdt4j.crdt.Delta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What readers, who do not take the replica's lock, see of objects that are being changed: all that belongs together, or nothing of it.
- * Guarded by the lock, but for {@link #before}.
+ * Makes changes atomic for readers, which do not take the replica's lock: they see all objects of a change or none. Guarded by the
+ * replica's lock, except for {@link #before}.
  */
 public final class Visibility {
 
-    /* Objects are closed to readers as they are changed, and opened when all of them are as they should be. So whoever has seen one of them
-     * as it is now can see no other one as it was. Where a change takes long, readers get a copy meanwhile; for the same reason all copies
-     * are gone before the first object is opened. */
+    /* Objects are closed to readers when they are changed, and opened when all are done. So a reader that has seen the new state of one
+     * cannot see the old state of another. During a long change, readers get a copy; for the same reason, all copies are removed before
+     * the first object is opened. */
 
     private final SyncRules rules;
     private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>();
@@ -29,12 +29,12 @@ public final class Visibility {
         this.rules = rules;
     }
 
-    /** Has each object looked at before it is changed. */
+    /** Sets an action that receives each object before it is changed. */
     public void beforeChanges(Consumer<ObjectEntry<?, ?, ?>> newLook) {
         look = newLook;
     }
 
-    /** Closes an object to readers, until {@link #publish}; then it can be changed. */
+    /** Closes an object to readers until {@link #publish}, so that it can be changed. */
     public void close(ObjectEntry<?, ?, ?> entry) {
         look.accept(entry);
         if (rules.waitForTheWhole() && entry.close()) {
@@ -42,7 +42,7 @@ public final class Visibility {
         }
     }
 
-    /** Closes an object for long: until {@link #publish} readers see a copy of it as it is now. */
+    /** Closes an object for a long change: until {@link #publish}, readers see a copy of its current state. */
     public void close(ObjectEntry<?, ?, ?> entry, ObjectEntry<?, ?, ?> copy) {
         if (!entry.isClosed()) {
             copies.put(entry, copy);
@@ -50,13 +50,13 @@ public final class Visibility {
         close(entry);
     }
 
-    /** The copy of an object that is closed for long, null if there is none. */
+    /** Returns the copy that readers see during a long change, null if there is none. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> before(ObjectEntry<T, D, C> entry) {
         ObjectEntry<?, ?, ?> copy = copies.get(entry);
         return copy == null ? null : copy.as(entry.type());
     }
 
-    /** Lets readers see what was changed. */
+    /** Makes the changes visible to readers. */
     public void publish() {
         if (!copies.isEmpty()) {
             copies.clear();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.replica.message.Fingerprint;
 
-/** The fingerprint of what is visible on all objects. Only those are looked at that have changed since the last time. */
+/** The fingerprint of the visible content of all objects. It is recomputed only for objects that have changed. */
 final class VisibleContent {
 
     private final long secret;
@@ -15,29 +15,29 @@ final class VisibleContent {
     private Fingerprint sum = Fingerprint.ZERO;
 
     /**
-     * Nothing is visible yet.
+     * Creates the fingerprint of no content.
      *
      * @param secret the key of the fingerprints
-     * @param counted takes each object that has changed, when it is looked at
+     * @param counted receives each changed object when its fingerprint is recomputed
      */
     VisibleContent(long secret, Consumer<ObjectEntry<?, ?, ?>> counted) {
         this.secret = secret;
         this.counted = counted;
     }
 
-    /** Has to be called after every change of an object. */
+    /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
         if (entry.markChanged()) {
             changed.add(entry);
         }
     }
 
-    /** Takes a fingerprint that is known, so that the object need not be looked at. */
+    /** Sets the known fingerprint of an object, so that it need not be computed. */
     void count(ObjectEntry<?, ?, ?> entry, Fingerprint fingerprint) {
         sum = sum.plus(entry.count(fingerprint));
     }
 
-    /** Leaves out an object that is replaced. */
+    /** Removes an object that is being replaced. */
     void forget(ObjectEntry<?, ?, ?> entry) {
         count(entry, Fingerprint.ZERO);
     }

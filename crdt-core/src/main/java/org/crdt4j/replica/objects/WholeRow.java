@@ -5,7 +5,7 @@ import java.util.List;
 import org.crdt4j.replica.message.Message;
 
 /**
- * A row of any size that is not decoded.
+ * An undecoded row of any size.
  *
  * @param row the row; if it is in pieces, with the content of the last one
  * @param otherPieces the contents of the other pieces, if any
@@ -16,7 +16,7 @@ public record WholeRow(Message.Row row, List<byte[]> otherPieces) {
         return new WholeRow(row, List.of());
     }
 
-    /** A row with the contents of all of its pieces, at least one, in place of its own. */
+    /** Returns a row whose content is replaced with the contents of all its pieces, at least one. */
     public static WholeRow of(Message.Row row, List<byte[]> contents) {
         int last = contents.size() - 1;
         return new WholeRow(withContent(row, contents.get(last)), List.copyOf(contents.subList(0, last)));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The objects of a replica: their state, what is reflected on them, and what readers see. */
+/** The objects of a replica: their state, the events reflected on them, and their visibility to readers. */
 @NullMarked
 package org.crdt4j.replica.objects;
 
