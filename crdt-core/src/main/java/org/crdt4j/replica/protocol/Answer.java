@@ -13,10 +13,10 @@ import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that are made when they are asked for. */
+/** A sequence of messages that are created on demand. */
 abstract class Answer implements Iterator<byte[]> {
 
-    /* An answer about so many objects says so at its beginning. */
+    /* An answer with this many objects starts with an outline. */
     private static final int MANY_OBJECTS = 1_000;
 
     final Replies replies;
@@ -27,7 +27,7 @@ abstract class Answer implements Iterator<byte[]> {
     private Message.@Nullable AnswerId unfinished;
     private boolean finished;
 
-    /* of a large object, as it was at one moment: they come before all others, and are made without the lock */
+    /* the pieces of a snapshot of a large object; they are sent before all other messages, and created without the lock */
     private @Nullable PieceStream apart;
 
     Answer(Replies replies) {
@@ -35,7 +35,7 @@ abstract class Answer implements Iterator<byte[]> {
         this.state = replies.state;
     }
 
-    /* null if the messages of a large object come next */
+    /* returns null if the pieces of a large object are next */
     abstract @Nullable Message make();
 
     final void sendFirst(PieceStream messages) {
@@ -46,7 +46,7 @@ abstract class Answer implements Iterator<byte[]> {
         state.withheld().add(entry, failure);
     }
 
-    /* what a peer has to have before the message that is being made; it counts as part of an answer that never ends */
+    /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.nextAnswer() : unfinished;
         ready.addAll(messages.missingAt(
@@ -57,7 +57,7 @@ abstract class Answer implements Iterator<byte[]> {
         outline = objects < MANY_OBJECTS ? null : new Message.Outline(answer, header, objects);
     }
 
-    /* null if the object cannot be encoded */
+    /* returns null if the object cannot be encoded */
     private byte @Nullable [] makeOf(PieceStream large) {
         Message.Piece piece = null;
         try {
@@ -67,13 +67,12 @@ abstract class Answer implements Iterator<byte[]> {
                 apart = null;
             }
             return encoded;
-        } catch (
-                RuntimeException failure) { // whatever the value of an application does: it must not hold up the others
+        } catch (RuntimeException failure) { // a failing application value must not block the other objects
             apart = null;
             synchronized (replies.lock) {
                 withhold(large.entry(), failure);
             }
-            /* the place that it had in its answer is not left empty */
+            /* its place in the answer must still be filled */
             return piece != null && piece.closing() instanceof Message.Rows rows ? replies.encode(rows) : null;
         }
     }
@@ -90,7 +89,7 @@ abstract class Answer implements Iterator<byte[]> {
         }
     }
 
-    /* in place of what could not be made, if nothing else is left to say */
+    /* a placeholder for a message that could not be created, if nothing else is left to send */
     private Message nothing() {
         return new Message.Rows(state.nextAnswer(), 0, state.shortVersion(), List.of());
     }

@@ -8,12 +8,12 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Which messages of an answer have been joined so far. */
+/** Tracks which messages of an answer have been joined. */
 public final class AnswerProgress {
 
     private static final int MAX_MESSAGES = 1 << 20;
 
-    /* what is lost again and again has to come with another answer */
+    /* a message that is lost repeatedly has to arrive with another answer */
     private static final int MOST_ATTEMPTS = 5;
     private static final int MOST_AT_ONCE = 1_024;
 
@@ -22,7 +22,7 @@ public final class AnswerProgress {
     private int asked;
     private Message.@Nullable Advance end;
 
-    /** A message has come; perhaps not all of it can be joined. */
+    /** Records the arrival of a message, even if not all of it can be joined. */
     void came(int index) {
         if (index >= MAX_MESSAGES) {
             throw new LimitExceededException("an answer of more than " + MAX_MESSAGES + " messages");
@@ -42,7 +42,7 @@ public final class AnswerProgress {
         return end;
     }
 
-    /** Messages that have not come, and can be asked for again. */
+    /** Returns the missing messages that can be requested again. */
     List<Integer> lost() {
         List<Integer> lost = new ArrayList<>();
         if (end == null || !end.isRepeatable() || asked == MOST_ATTEMPTS) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Message;
 
-/** Counts what comes of large answers, for people who wait for them. Nothing else depends on it. Guarded by the replica's lock. */
+/** Tracks the progress of large answers, for progress reports only. Guarded by the replica's lock. */
 public final class Arrivals {
 
     private static final int MAX_ANSWERS = 8;
 
-    /** How many objects of an answer are here, and of about how many. */
+    /** The number of objects of an answer that have arrived, and the expected total. */
     public record Progress(long received, long expected) {}
 
     private static final class Arrival {
@@ -27,7 +27,7 @@ public final class Arrivals {
 
     private final Map<Message.AnswerId, Arrival> arrivals = new LinkedHashMap<>();
 
-    /** A large answer begins. */
+    /** Records the start of a large answer. */
     void expect(Message.Outline outline) {
         arrivals.putIfAbsent(outline.answer(), new Arrival(outline));
         if (arrivals.size() > MAX_ANSWERS) {
@@ -35,7 +35,7 @@ public final class Arrivals {
         }
     }
 
-    /** Some objects of an answer are in place. */
+    /** Records that objects of an answer were joined. */
     void add(Message.AnswerId answer, int objects) {
         Arrival arrival = arrivals.get(answer);
         if (arrival != null) {
@@ -43,7 +43,7 @@ public final class Arrivals {
         }
     }
 
-    /** The answer that has brought most, of those that bring anything beyond a version. */
+    /** Returns the progress of the answer with the most objects received, among those that go beyond a version. */
     Optional<Progress> largest(VersionVector version) {
         arrivals.values().removeIf(arrival -> version.covers(arrival.outline.header()));
         Arrival largest = null;

@@ -15,7 +15,9 @@ import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.UnencodableObjects;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that a peer lacks, or a part of them, each as it is when it is sent, then the version at the beginning. */
+/**
+ * An answer with the objects that a peer lacks, whole or in part, each in its state when it is sent. It ends with the version at its start.
+ */
 final class Changes extends Answer {
 
     private final Message.AnswerId answer;
@@ -25,7 +27,7 @@ final class Changes extends Answer {
     private final VersionVector header;
     private final Iterator<ObjectEntry<?, ?, ?>> left;
 
-    /* before it was their turn */
+    /* the objects that were sent ahead of their turn */
     private final Set<ObjectEntry<?, ?, ?>> sent = new HashSet<>();
     private final Deque<ObjectEntry<?, ?, ?>> large = new ArrayDeque<>();
     private final Set<ObjectEntry<?, ?, ?>> missing = new HashSet<>();
@@ -72,7 +74,7 @@ final class Changes extends Answer {
                 : new Message.Rows(answer, next(batch.packed()), header, batch.rows(), batch.links());
     }
 
-    /* the place of the next message */
+    /* returns the index of the next message */
     private int next(List<ObjectEntry<?, ?, ?>> entries) {
         messages.add(entries);
         return messages.size() - 1;

@@ -4,15 +4,15 @@ package org.crdt4j.replica.protocol;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 
-/** Compares objects with those of a peer that has seen the same events and has something else. */
+/** Compares objects with those of a diverged peer: one with the same events but different content. */
 public interface Comparison {
 
-    /** Whether a difference is to be looked into now. */
+    /** Whether a difference should be examined now. */
     boolean isDue(Fingerprint mine, Fingerprint theirs);
 
-    /** The peer says what it has in a range of names. */
+    /** Handles the peer's fingerprint of a range of names. */
     Response receive(Message.RangeDigest digest);
 
-    /** The peer sends all of its objects in a range of names. */
+    /** Handles the peer's objects in a range of names. */
     Response receive(Message.RangeRows rows);
 }

@@ -25,11 +25,11 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
 
-/** Takes fresh events of peers, and those that were kept. Not thread-safe. */
+/** Applies the pushed events of peers, and stored ones. Not thread-safe. */
 public final class FreshEvents {
 
-    /* An event on several objects is applied to all of them or to none: all parts are decoded and checked before the first is joined.
-     * A part that a row has brought already is left out. */
+    /* An event on several objects is applied to all or none: all parts are decoded and checked before the first is joined. A part that
+     * has already arrived in a row is skipped. */
 
     private final ReplicaState state;
     private final ReplicaCounters counters;
@@ -43,7 +43,7 @@ public final class FreshEvents {
         this.checkOwn = checkOwn;
     }
 
-    /* a part of an event, checked */
+    /* a decoded and checked part of an event */
     private abstract static class Part {
 
         final ObjectEntry<?, ?, ?> entry;
@@ -96,7 +96,7 @@ public final class FreshEvents {
         }
     }
 
-    /** Refuses a push of a replica that was retired: it has to hear of that. */
+    /** Refuses a push of a retired replica, so that it learns of its retirement. */
     void checkAuthor(Message.Fresh push) {
         ReplicaId origin = push.origin();
         if (!origin.equals(state.id())
@@ -136,7 +136,7 @@ public final class FreshEvents {
         return new Response(true, Collections.emptyIterator(), state.received().contiguous(origin) < last);
     }
 
-    /** Refuses an event that nobody can have made. */
+    /** Refuses an implausible event number. */
     void checkPossible(ReplicaId origin, long event) {
         if (state.rules().isImpossible(event)) {
             throw new LimitExceededException(
@@ -145,7 +145,7 @@ public final class FreshEvents {
         }
     }
 
-    /** Whether an event is known to come early without a look at its content. */
+    /** Whether an event is known to be early without decoding its content. */
     boolean isEarly(Message.Fresh push) {
         return push.parts().stream()
                 .anyMatch(part -> state.rules()
@@ -160,7 +160,7 @@ public final class FreshEvents {
         if (own && push.first() != state.lastEvent() + 1) {
             throw WireInput.corrupt("own event " + push.first() + " after " + state.lastEvent());
         }
-        /* while an object could not be read, events were kept before those on which they build */
+        /* while an object was unreadable, events were stored before their dependencies */
         List<Part> parts = decodeNew(push, HybridTimestamp.MAX).stream()
                 .map(part ->
                         comesEarly(part, origin) ? new Kept(part.entry, part.message, part.context, early()) : part)
@@ -184,7 +184,7 @@ public final class FreshEvents {
         return parts;
     }
 
-    /* the parts that are not reflected on their objects yet */
+    /* returns the parts that are not reflected on their objects yet */
     private List<Part> decodeNew(Message.Fresh event, HybridTimestamp notAfter) {
         List<Message.Part> parts = event.parts();
         List<Part> decoded = new ArrayList<>(parts.size());
@@ -219,8 +219,8 @@ public final class FreshEvents {
         }
     }
 
-    /* Each event that this one says was seen has to be reflected here: of its own origin, the one before it on this object; of
-     * others, those that it replaces or removes. Otherwise the clock would pass over what it has not got. */
+    /* All dependencies must be reflected here: the origin's previous event on this object, and the events of other replicas that this
+     * one replaces or removes. Otherwise the clock would cover events that have not arrived. */
     private boolean comesEarly(Part part, ReplicaId origin) {
         if (state.rules().isHole(part.message.previous(), known(part.entry, origin))) {
             return true;
@@ -236,7 +236,7 @@ public final class FreshEvents {
         return false;
     }
 
-    /* up to which event of an origin everything is reflected on an object */
+    /* returns the event of an origin up to which everything is reflected on an object */
     private long known(@Nullable ObjectEntry<?, ?, ?> entry, ReplicaId origin) {
         long byVersion = state.received().contiguous(origin);
         return entry == null ? byVersion : Math.max(byVersion, entry.clock().contiguous(origin));

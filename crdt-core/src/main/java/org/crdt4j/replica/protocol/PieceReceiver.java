@@ -12,7 +12,7 @@ import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
-/** Takes rows that come in pieces. Guarded by the replica's lock. */
+/** Receives rows that arrive in pieces. Guarded by the replica's lock. */
 public final class PieceReceiver {
 
     private final ReplicaState state;
@@ -28,12 +28,12 @@ public final class PieceReceiver {
     }
 
     /**
-     * Takes a piece.
+     * Receives a piece.
      *
      * @param piece the piece
-     * @param header what its sender had seen
-     * @param keep takes what has to be kept
-     * @return the row's place in an answer, if this was the last piece that was missing, and the row was joined; null if not
+     * @param header the sender's version
+     * @param keep receives the messages to store
+     * @return the row's place in an answer if this piece completed the row and it was joined; otherwise null
      */
     @Nullable
     Message receive(Message.Piece piece, VersionVector header, Consumer<Message> keep) {
@@ -72,7 +72,7 @@ public final class PieceReceiver {
         return state.assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
     }
 
-    /** Takes a piece that was kept; the last one was kept only when the row was joined. */
+    /** Restores a stored piece; the last one was only stored when the row was joined. */
     void restore(Message.Piece piece, VersionVector header) {
         state.assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
         if (piece.isLast()) {
@@ -82,11 +82,11 @@ public final class PieceReceiver {
             }
             noteRemovals(piece);
             state.restoreLastEvent(
-                    piece.row().clock().get(state.id())); // of an own update that was larger than a message
+                    piece.row().clock().get(state.id())); // from a local update that was larger than a message
         }
     }
 
-    /* as of all rows of a scan, see Synchronizer */
+    /* as for all rows of a scan, see Synchronizer */
     private void noteRemovals(Message.Piece last) {
         if (last.closing() instanceof Message.RangeRows part) {
             state.received().emptiedBy(part.seen());

@@ -8,12 +8,12 @@ import org.crdt4j.replica.objects.ObjectContext;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a large object, which are made one by one when they are asked for. */
+/** The pieces of a large object, created one at a time on demand. */
 public final class PieceStream implements Iterator<Message.Piece> {
 
     /** The place of the row in an answer. */
     public interface Place {
-        /** Says it in a message, null if there is none; asked when the last piece is made. */
+        /** Returns the place as a message, null if there is none. Called when the last piece is created. */
         @Nullable
         Message take();
     }
@@ -27,12 +27,12 @@ public final class PieceStream implements Iterator<Message.Piece> {
     private int made;
 
     /**
-     * The pieces of a row.
+     * Creates the iterator over the pieces of a row.
      *
      * @param entry the object
-     * @param whole names the row
-     * @param header what the sender had seen
-     * @param floor up to where all is reflected on the object, see {@link ObjectContext}
+     * @param whole identifies the row
+     * @param header the sender's version
+     * @param floor the floor of the object, see {@link ObjectContext}
      * @param rows the pieces
      * @param place the row's place in an answer
      */

@@ -7,7 +7,7 @@ import org.crdt4j.internal.SplitMix;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 
-/** Keeps a replica from asking at full rate for what it refuses each time, as writes from a replica whose clock is ahead. Guarded by the replica's lock. */
+/** Backs off from requesting content that is refused each time, such as the writes of a replica whose clock is ahead. Guarded by the replica's lock. */
 public final class Refusals {
 
     /* counted in digests */
@@ -19,7 +19,7 @@ public final class Refusals {
     private final ReplicaCounters counters;
     private VersionVector asked = VersionVector.empty();
 
-    /** What was asked for when the latest refusal came. */
+    /** The version that was requested when the latest refusal occurred. */
     private VersionVector answered = VersionVector.empty();
 
     private long refusedBefore;
@@ -32,8 +32,9 @@ public final class Refusals {
     }
 
     /**
-     * Whether to ask a peer for what it has and this replica has not. From a refusal on until nothing is missing any more, this replica asks more and more rarely; if the
-     * peer has something new as well, one time in four at least. An answer without a refusal changes nothing: it may be late, lost, or of a peer that lacks the same.
+     * Whether to request what a peer has and this replica lacks. After a refusal, requests become less and less frequent until nothing is missing; if the peer
+     * also has something new, at least one in four is made. An answer without a refusal does not reset this: it may be late, incomplete, or from a peer that
+     * lacks the same content.
      */
     boolean isWorthAsking(VersionVector theirs) {
         long refused = counters.refusals();
@@ -55,8 +56,8 @@ public final class Refusals {
         return isTurn(LONGEST) || (hasMore(theirs) && (repetitions < FEW || isTurn(LONGEST_WITH_NEWS)));
     }
 
-    /* More and more rarely, down to one in so many. Peers are compared with in turn, so a regular distance could hit the same peer each time, which may lack the
-     * same. The multiples of this number are evenly spread, and never regular. */
+    /* Backs off to one request in the given number. Digests go to the peers in turn, so a fixed interval could always hit the same peer, which may lack the
+     * same content. Multiples of the golden ratio are evenly spread but never periodic. */
     private boolean isTurn(long longest) {
         long distance = Math.min(longest, Long.highestOneBit(repetitions));
         return distance <= 1

@@ -22,13 +22,13 @@ import org.crdt4j.replica.objects.UnencodableObjects;
 import org.crdt4j.replica.objects.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the messages of the protocol. Long answers are made one message at a time, each under the replica's lock. */
+/** Creates the messages of the protocol. Long answers are created one message at a time, each under the replica's lock. */
 public final class Replies {
 
-    /* what the entries of a version are hashed with, in place of the name of an object */
+    /* takes the place of an object's name when the entries of a version are hashed */
     private static final long VERSION = Fingerprint.hashName("\u0000version");
 
-    /* How often events are asked for until objects are: some events may be refused, or wait for what nobody has. */
+    /* How often events are requested before objects are: some events may be refused, or wait for one that no replica has. */
     public static final int MOST_ATTEMPTS = 10;
     private static final int MOST_RUNS = 1_024;
 
@@ -41,7 +41,7 @@ public final class Replies {
     private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
 
-    /* the version at which peers were asked for events, and how often */
+    /* the version at which events were requested, and how often */
     private VersionVector askedAt = VersionVector.empty();
     private int asked;
 
@@ -63,7 +63,7 @@ public final class Replies {
         return encode(new Message.Digest(state.shortVersion(), state.visibleFingerprint(), state.isSettled(), reply));
     }
 
-    /** A digest that begins a comparison: in short, if many replicas have made events. */
+    /** Returns the digest that starts a round: a check if the version has many origins. */
     public byte[] opening() {
         VersionVector version = state.shortVersion();
         return version.size() > state.batchLimits().toldOrigins() && state.isSettled()
@@ -71,7 +71,7 @@ public final class Replies {
                 : digest(false);
     }
 
-    /** Whether this replica has exactly what the sender has. */
+    /** Whether this replica has the same version and content as the sender. */
     boolean matches(Message.Check check) {
         return state.isSettled() && fingerprint(state.shortVersion()).equals(check.fingerprint());
     }
@@ -83,7 +83,7 @@ public final class Replies {
         return sum[0];
     }
 
-    /** Asks for what is missing: first for the events themselves, then, if that did not help, for the objects that have changed. */
+    /** Requests what is missing: first the events, then, if that did not help, the changed objects. */
     byte[] pull() {
         VersionVector version = state.version();
         if (!version.equals(askedAt)) {
@@ -94,7 +94,7 @@ public final class Replies {
         return encode(new Message.Pull(announcing(), false, false, isForEvents ? beyond(version) : null));
     }
 
-    /* what has come beyond the version, also what waits there; null if it has very many gaps */
+    /* returns the events beyond the version, including waiting ones; null if there are too many gaps */
     private @Nullable CausalContext beyond(VersionVector version) {
         MutableCausalContext waiting = new MutableCausalContext();
         state.earlyEvents().addTo(waiting);
@@ -108,12 +108,12 @@ public final class Replies {
         return encode(new Message.Pull(announcing(), false));
     }
 
-    /** The same again, since a summary of dots did not do. */
+    /** Repeats the request with lists of dots, because a summary could not be resolved. */
     byte[] pullLists() {
         return encode(new Message.Pull(announcing(), false, true));
     }
 
-    /** Asks for the objects of a range; a comparison takes whole rows. */
+    /** Requests the objects of a range; a comparison needs whole rows. */
     public byte[] rangePull(Message.Range range) {
         VersionVector header = range.isComparison()
                 ? range.header()
@@ -122,12 +122,12 @@ public final class Replies {
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
     }
 
-    /* the version, with which peers are also told what this replica can read */
+    /* returns the version, with the announcement of the protocol level */
     private VersionVector announcing() {
         return ProtocolLevel.announcedIn(state.shortVersion(), state.rules().protocolLevel());
     }
 
-    /** What a peer lacks: the objects that changed, or a scan if some changes have left the index. */
+    /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
     Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
         boolean isScan = pull.scan() || state.rules().isBelowFloor(pull.version(), state.floor());
         List<Message.Fresh> events = isScan
@@ -136,25 +136,25 @@ public final class Replies {
         if (!events.isEmpty()) {
             try {
                 return List.of(encode(new Message.Events(events))).iterator();
-            } catch (LimitExceededException tooMany) { // for one message: the objects can be divided
+            } catch (LimitExceededException tooMany) { // too many for one message; objects can be divided
             }
         }
         Message.AnswerId answer = state.nextAnswer();
         return isScan ? new Scan(answer, 0) : new Changes(this, answer, Request.of(pull, protocolLevel, state.rules()));
     }
 
-    /** Messages of an answer once more; nothing if it is not remembered. */
+    /** Resends messages of an answer; none if the answer is no longer recorded. */
     Iterator<byte[]> again(Message.Again lost) {
         SentAnswers.Sent sent = sentAnswers.find(lost.answer());
         return sent == null ? Collections.emptyIterator() : new Retransmission(this, sent, lost.indexes());
     }
 
-    /** A summary of everything, for a peer that has seen the same and has something else. */
+    /** Returns the fingerprints of all content, for a diverged peer. */
     public Iterator<byte[]> comparison() {
         return new Scan(state.nextAnswer(), 1);
     }
 
-    /** All objects of a range of names, for such a peer. */
+    /** Returns all objects of a range of names, for a diverged peer. */
     public Iterator<byte[]> comparison(String low, String high, int round) {
         return new Objects(
                 new Message.Range(state.nextAnswer(), low, high, state.version(), round), ProtocolLevel.FIRST);
@@ -166,7 +166,7 @@ public final class Replies {
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round()), protocolLevel);
     }
 
-    /** What anybody at a version lacks, without asking back. */
+    /** Returns all that a peer at a version lacks, without a further round trip. */
     public Iterator<byte[]> whole(VersionVector seen) {
         Message.AnswerId answer = state.nextAnswer();
         return state.rules().isBelowFloor(seen, state.floor())
@@ -178,12 +178,12 @@ public final class Replies {
         return state.retirements().shorten(seen, seen);
     }
 
-    /* a peer of the first release takes an object in one row, as long as that fits into a message */
+    /* a peer of the first release needs an object in one row, as long as that fits into a message */
     private RowBatch.Codecs codecs(long protocolLevel) {
         return protocolLevel >= ProtocolLevel.PIECES ? rowCodecs : wholeRows;
     }
 
-    /** An empty parcel for a peer that asks for what has changed. */
+    /** Creates an empty batch for a peer that requests changes. */
     RowBatch batch(Request request, BiConsumer<KeptMessages, VersionVector> sendBefore) {
         VersionVector floor = request.protocolLevel() < ProtocolLevel.PIECES ? null : request.since();
         return new RowBatch(state, codecs(request.protocolLevel()), request, floor, sendBefore);
@@ -195,7 +195,7 @@ public final class Replies {
         return new PieceStream(entry, state.nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
     }
 
-    /** A summary of each range of names. */
+    /** An answer with the fingerprint of each range of names. */
     private final class Scan extends Answer {
 
         private final Message.AnswerId answer;
@@ -227,7 +227,7 @@ public final class Replies {
         }
     }
 
-    /** All objects of a range of names. */
+    /** An answer with all objects of a range of names. */
     private final class Objects extends Answer {
 
         private final Message.Range range;
@@ -273,14 +273,13 @@ public final class Replies {
                 }
             }
             Message.Range part = part(next);
-            /* with something beyond the version, objects cannot be compared: no peer is at that one */
+            /* objects with events beyond the version cannot be compared: no peer is in that state */
             boolean isComparable = !range.isComparison() || state.isSettled();
             VersionVector seen = isComparable ? state.version() : VersionVector.empty();
             return new Message.RangeRows(part, state.floor(), seen, batch.rows(), batch.links());
         }
 
-        /* In a range of its own, of which the peer learns as it was when it was looked at. If it cannot be sent, that range is left out, so the
-         * scan stays incomplete. */
+        /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */
         private void sendAlone(ObjectEntry<?, ?, ?> entry, @Nullable RuntimeException failure) {
             String behind = entry.name() + '\u0000';
             Message.Range alone = part(behind.equals(range.high()) ? null : behind);
@@ -302,7 +301,7 @@ public final class Replies {
                     : null;
         }
 
-        /* An object of which there is no row has a range of its own, in which nothing counts as removed but what is known to be. */
+        /* An object without a row gets a range of its own, in which only known removals count. */
         private Message events(ObjectEntry<?, ?, ?> entry, KeptMessages events, RowBatch batch) {
             batch.add(entry);
             return new Message.RangeRows(

@@ -11,12 +11,12 @@ import org.crdt4j.replica.objects.SyncRules;
 import org.crdt4j.replica.objects.UnreadableEntry;
 
 /**
- * What an answer is made for.
+ * The request that an answer is made for.
  *
  * @param since the version of the peer
- * @param beyond events beyond that version that have taken effect there, as far as the peer says so
- * @param list whether dots that are left out have to be listed
- * @param protocolLevel which messages the peer reads
+ * @param beyond the events beyond that version that the peer reports as applied
+ * @param list whether dots that are left out must be listed
+ * @param protocolLevel the peer's protocol level
  */
 record Request(VersionVector since, CausalContext beyond, boolean list, long protocolLevel) {
 
@@ -31,7 +31,7 @@ record Request(VersionVector since, CausalContext beyond, boolean list, long pro
                 : new Request(pull.version(), rules.effective(beyond), pull.list(), protocolLevel);
     }
 
-    /** Whether the peer has everything on an object: the latest event of each replica, and so all before them on this object. */
+    /** Whether the peer has the latest event of each origin on an object, and so all earlier ones. */
     boolean isMet(ObjectEntry<?, ?, ?> entry) {
         if (beyond.isEmpty()
                 || entry instanceof UnreadableEntry

@@ -8,14 +8,14 @@ import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from a message.
+ * The result of handling a message.
  *
- * @param grew whether the message was a fresh event that is news here
- * @param replies messages for its sender, each made when it is asked for
+ * @param grew whether the message was a pushed event that is new here
+ * @param replies messages for the sender, created on demand
  * @param lacks whether the sender has something that is missing here
- * @param waits whether some of the message takes effect only when something before it has come
- * @param here what this replica has seen, if the message says what its sender has seen
- * @param sender what the sender had seen
+ * @param waits whether part of the message waits for an earlier event
+ * @param here this replica's version, if the message contains the sender's
+ * @param sender the sender's version
  */
 public record Response(
         boolean grew,
@@ -27,7 +27,7 @@ public record Response(
 
     public static final Response NOTHING = new Response(false, Collections.emptyIterator());
 
-    /** Objects that build on what has not come: they are asked for again when the next digest shows that. */
+    /** The response to objects whose dependencies are missing. They are requested again after the next digest. */
     static final Response WAITING = new Response(false, Collections.emptyIterator(), false, true, null, null);
 
     public Response(boolean grew, Iterator<byte[]> replies) {
@@ -42,7 +42,7 @@ public record Response(
         return new Response(false, replies.iterator());
     }
 
-    /** The reaction to a fresh event that comes before one on which it builds. */
+    /** Returns the response to a pushed event that arrives before a dependency. */
     static Response early(boolean isKept) {
         return new Response(isKept, Collections.emptyIterator(), true, true, null, null);
     }

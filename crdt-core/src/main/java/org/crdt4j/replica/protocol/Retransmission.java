@@ -7,7 +7,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of an answer that have not come, with the same objects as they are now, then the end of the answer. */
+/** Resends the lost messages of an answer, with the current state of the same objects, and then the end of the answer. */
 final class Retransmission extends Answer {
 
     private final SentAnswers.Sent sent;
@@ -43,6 +43,6 @@ final class Retransmission extends Answer {
         boolean isWhole = batch.large().isEmpty() && batch.failed().isEmpty();
         return isWhole
                 ? new Message.Rows(end.answer(), index, end.header(), batch.rows(), batch.links())
-                : null; // the peer asks for the whole answer once more
+                : null; // the peer requests the whole answer again
     }
 }

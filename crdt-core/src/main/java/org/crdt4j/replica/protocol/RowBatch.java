@@ -23,20 +23,20 @@ import org.crdt4j.replica.objects.UnencodableObjects;
 import org.crdt4j.replica.objects.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of one message: objects that were changed together are in it together. An object that is too large for that comes on its own. */
+/** Collects the rows of one message. Objects that were changed together stay together; an object that is too large is sent separately. */
 public final class RowBatch {
 
-    /* What was changed together and is larger than this is sent in several messages, so that no message is ever too large. */
+    /* A larger group of objects is split over several messages, so that no message exceeds the limit. */
     private static final int MAX_UNIT_BYTES = 16 << 20;
 
-    /* However small they are: the replica is locked while a message is made. */
+    /* The limit even for small rows, since the replica is locked while a message is created. */
     private static final int MAX_ROWS = 512;
 
     /**
-     * The codecs of rows, each with the length that a row may have.
+     * The codecs of rows, each with its size limit.
      *
-     * @param alone of an object that was changed by itself
-     * @param together of one that has to be in a message with others
+     * @param alone for an object that was changed on its own
+     * @param together for an object that must share a message with others
      */
     record Codecs(Codec alone, Codec together) {
 
@@ -66,13 +66,13 @@ public final class RowBatch {
     private long bytes;
 
     /**
-     * An empty parcel.
+     * Creates an empty batch.
      *
-     * @param state has the objects
-     * @param codecs for the rows
-     * @param request what the peer has seen, and how dots that are left out are told
-     * @param floor up to where the peer knows anyway that all is reflected on the objects; null if it cannot be told more
-     * @param sendBefore takes the messages of objects that cannot be read here: the peer has to have them before this parcel
+     * @param state holds the objects
+     * @param codecs encode the rows
+     * @param request the peer's version, and how left-out dots are sent
+     * @param floor the floor that the peer already knows; null if floors cannot be sent to it
+     * @param sendBefore receives the messages of unreadable objects, which the peer needs before this batch
      */
     RowBatch(
             ReplicaState state,
@@ -97,27 +97,27 @@ public final class RowBatch {
         return rows;
     }
 
-    /** The objects of the rows. */
+    /** Returns the objects of the rows. */
     List<ObjectEntry<?, ?, ?>> packed() {
         return List.copyOf(packed);
     }
 
-    /** Those that were not asked for, but changed together with others. */
+    /** Returns the objects that were only added because they were changed together with others. */
     Set<ObjectEntry<?, ?, ?>> broughtAlong() {
         return broughtAlong;
     }
 
-    /** Those that are not in here, because each of them is too large. */
+    /** Returns the objects that were left out because they are too large. */
     Set<ObjectEntry<?, ?, ?>> large() {
         return large;
     }
 
-    /** Those that are not in here, because they could not be encoded, and why. */
+    /** Returns the objects that could not be encoded, with the failures. */
     Map<ObjectEntry<?, ?, ?>, RuntimeException> failed() {
         return failed;
     }
 
-    /** Whether an object that was added is not in here. */
+    /** Whether an added object was left out. */
     boolean lacks(ObjectEntry<?, ?, ?> entry) {
         return large.contains(entry) || failed.containsKey(entry);
     }
@@ -143,7 +143,7 @@ public final class RowBatch {
         }
     }
 
-    /* whether it is in here */
+    /* returns whether it was included */
     private boolean put(ObjectEntry<?, ?, ?> entry, Codec codec) {
         if (!entries.add(entry)) {
             return true;
@@ -171,7 +171,7 @@ public final class RowBatch {
                     .receipt(entry.type().name(), entry.clock().vector(), state.codec());
         }
         try {
-            /* what belongs together is taken apart only if it has to be */
+            /* a group is only split if necessary */
             if (codec == codecs.together || !entry.isTooLarge(request.since())) {
                 VersionVector since = request.since();
                 return above(entry, request.list() ? entry.row(since, codec) : entry.shortRow(since, codec));
@@ -179,8 +179,7 @@ public final class RowBatch {
             large.add(entry);
         } catch (LimitExceededException tooLarge) {
             large.add(entry);
-        } catch (
-                RuntimeException failure) { // whatever the value of an application does: it must not hold up the others
+        } catch (RuntimeException failure) { // a failing application value must not block the other objects
             failed.put(entry, failure);
         }
         return null;

@@ -23,10 +23,10 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
 import org.crdt4j.replica.objects.WholeRow;
 
-/** Joins a row into the object that it is about. Guarded by the replica's lock. */
+/** Joins a row into its object. Guarded by the replica's lock. */
 public final class RowJoin implements Assemblies.Join {
 
-    /* what takes long enough to join that readers get a copy meanwhile, in bytes */
+    /* the size in bytes from which a join is slow enough that readers get a copy in the meantime */
     private static final int LARGE = 1 << 16;
 
     private final ReplicaState state;
@@ -40,14 +40,15 @@ public final class RowJoin implements Assemblies.Join {
     }
 
     /**
-     * Joins a row that came in pieces. If this replica has seen nothing of it, that takes no time, for the other objects must go on.
+     * Joins a row that arrived in pieces. If this replica has seen none of its content, it is adopted in constant time, so that other
+     * objects are not blocked.
      *
      * @param entry the object, which may be new
      * @param row the row
-     * @param content what was put together
+     * @param content the assembled content
      * @param latest the latest time in it
-     * @param header what the sender had seen
-     * @return false if the row leaves out what this replica has not got either
+     * @param header the sender's version
+     * @return false if the row leaves out something that this replica lacks too
      */
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
@@ -88,8 +89,8 @@ public final class RowJoin implements Assemblies.Join {
      * @param entry the object, which may be new
      * @param row the row
      * @param decoded its content
-     * @param header what the sender had seen
-     * @return false if the row leaves out what this replica has not got either
+     * @param header the sender's version
+     * @return false if the row leaves out something that this replica lacks too
      */
     <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
             ObjectEntry<T, D, C> entry, Message.Row row, Decoded<D> decoded, VersionVector header) {
@@ -97,7 +98,7 @@ public final class RowJoin implements Assemblies.Join {
             return false;
         }
         if (!state.contains(entry) && state.version().covers(row.clock())) {
-            return true; // all of it was here and has been dropped
+            return true; // all of it was received before and has been dropped
         }
         LateTimes.note(state.clock(), entry, decoded.latestTimestamp());
         VersionVector before = entry.clock().vector();
@@ -120,7 +121,7 @@ public final class RowJoin implements Assemblies.Join {
         return true;
     }
 
-    /** Keeps a row that cannot be decoded; false if it leaves out what this replica has not got either. */
+    /** Keeps a row that cannot be decoded; returns false if it leaves out something that this replica lacks too. */
     @Override
     public boolean keep(
             ObjectEntry<?, ?, ?> entry, WholeRow whole, VersionVector header, IncompatibleTypeException reason) {
@@ -129,7 +130,7 @@ public final class RowJoin implements Assemblies.Join {
             return false;
         }
         if (!state.contains(entry) && state.version().covers(row.clock())) {
-            return true; // all of it was here and has been dropped
+            return true; // all of it was received before and has been dropped
         }
         VersionVector before = entry.clock().vector();
         unreadable.keep(entry, whole, header.join(row.floor()), reason);
@@ -141,7 +142,7 @@ public final class RowJoin implements Assemblies.Join {
         return true;
     }
 
-    /** The rows without summaries: what they leave out is found by comparing with what is here. If that fails, the row has to come again. */
+    /** Resolves the summaries of the rows by comparing with the local dots. If that fails, the row has to be sent again. */
     List<Message.Row> resolve(Message.Rows message, UnaryOperator<VersionVector> seenBy) {
         Message.AtomicGroups links = message.links();
         List<Message.Row> resolved = new ArrayList<>();

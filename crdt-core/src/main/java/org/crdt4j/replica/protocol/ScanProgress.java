@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.causality.VersionVector;
 
-/** Which names of a scan have been compared, or joined, so far. */
+/** Tracks which names of a scan have been compared or joined. */
 public final class ScanProgress {
 
     private final VersionVector header;
 
-    /* what touches is one */
+    /* adjacent ranges are merged */
     private final TreeMap<String, String> covered = new TreeMap<>();
 
     private VersionVector floor = VersionVector.empty();
@@ -27,7 +27,7 @@ public final class ScanProgress {
         return floor;
     }
 
-    /** Notes that a range is done; an empty high is the end of all names. */
+    /** Records that a range is done; an empty high means no upper bound. */
     void cover(String low, String high, VersionVector senderFloor) {
         floor = floor.join(senderFloor);
         String from = low;
@@ -60,7 +60,7 @@ public final class ScanProgress {
         return range != null && (range.getValue().isEmpty() || range.getValue().compareTo(name) > 0);
     }
 
-    /** Whether the ranges reach from the first to the last name without a gap. */
+    /** Whether the ranges cover all names. */
     boolean isComplete() {
         return "".equals(covered.get(""));
     }

@@ -14,14 +14,15 @@ public final class Scans {
 
     private final Map<Message.AnswerId, ScanProgress> inProgress = new BoundedMap<>(Synchronizer.MAX_IN_PROGRESS);
 
-    /** Whether the range of an object is done in any of them. */
+    /** Whether any scan has completed the range of an object. */
     boolean isDone(String name) {
         return inProgress.values().stream().anyMatch(scan -> scan.covers(name));
     }
 
     /**
-     * An event has come late, on an object whose range was done without it. The scan's sender has seen it and may have dropped the object; then it
-     * counts as removed, and must not be left when the version covers it. So that scan never completes, and the next one finds it.
+     * Handles a late event on an object whose range was completed without it. The scan's sender has seen the event and may have dropped the
+     * object; its content then counts as removed, and must be gone when the version covers it. So that scan is abandoned, and the next one finds
+     * the object.
      */
     void forget(String name, ReplicaId origin, long event) {
         if (!inProgress.isEmpty()) {
@@ -29,7 +30,7 @@ public final class Scans {
         }
     }
 
-    /** Notes that a range is done; returns the scan if that was the last one. */
+    /** Records that a range is done; returns the scan if that completed it. */
     @Nullable
     ScanProgress done(Message.Range range, VersionVector floor) {
         ScanProgress progress = inProgress.computeIfAbsent(

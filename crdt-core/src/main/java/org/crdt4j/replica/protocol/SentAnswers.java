@@ -9,16 +9,16 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Which objects were in the messages of the latest answers, so that messages that were lost can be made again. Guarded by the replica's lock. */
+/** Records the objects in each message of the latest answers, so that lost messages can be recreated. Guarded by the replica's lock. */
 final class SentAnswers {
 
-    /* a longer answer is not kept, and has to be asked for as a whole */
+    /* a longer answer is not recorded, and has to be requested again as a whole */
     static final int MOST_OBJECTS = 1 << 16;
 
     /**
      * One answer.
      *
-     * @param request what it was made for
+     * @param request the request that it answers
      * @param messages the objects in each of its messages
      * @param end its last message
      */

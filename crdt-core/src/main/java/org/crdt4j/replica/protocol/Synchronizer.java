@@ -29,13 +29,13 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.WholeRow;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the messages of the protocol and says what to reply. Not thread-safe, but for the replies, see {@link Replies}. */
+/** Handles the messages of the protocol and returns the replies. Not thread-safe, except for the replies, see {@link Replies}. */
 public final class Synchronizer {
 
-    /* Rows are joined as they come; the version grows only when an answer, or a scan, has been joined whole. An answer of which a row
-     * was refused never completes, so what it brought is asked for again. Answers in progress are few; the oldest is forgotten.
-     * What has been applied is kept: the messages themselves, or the part of them that was not refused, and a mark whenever the
-     * version grew by more than them. So replaying what was kept never has to decide anything again. */
+    /* Rows are joined on arrival; the version grows only when a whole answer or scan has been joined. An answer with a refused row never
+     * completes, so its content is requested again. The number of open answers is limited; the oldest is dropped. Everything applied is
+     * stored: the messages without their refused parts, and a mark whenever the version grew by more. So replay never has to repeat a
+     * decision. */
 
     static final int MAX_IN_PROGRESS = 64;
 
@@ -69,7 +69,7 @@ public final class Synchronizer {
         this.fresh = new FreshEvents(state, counters, unreadable, this::checkIdentity);
     }
 
-    /** Takes a message; gives what of it has to be kept, the message itself if it is all of it. */
+    /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
     public Response receive(Message message, Consumer<Message> keep) {
         Response response = react(message, keep);
         if (!state.earlyEvents().isEmpty()) {
@@ -112,12 +112,12 @@ public final class Synchronizer {
         throw WireInput.corrupt("a " + message.getClass().getSimpleName() + " from a peer");
     }
 
-    /** How far the largest answer is that is on its way. */
+    /** Returns the progress of the largest answer in transit. */
     public Optional<Arrivals.Progress> catchUp() {
         return arrivals.largest(state.version());
     }
 
-    /** Applies again what was kept, marks apart. */
+    /** Replays a stored message other than a mark. */
     public void restore(Message message) {
         if (message instanceof Message.Fresh event) {
             fresh.restore(event);
@@ -211,8 +211,8 @@ public final class Synchronizer {
         return Response.replying(List.of(replies.digest(false)));
     }
 
-    /* Of equal version and not of equal content: one has something beyond the version. That is asked for as well; it would be the only
-     * way if an event in between was lost for good with its replica. */
+    /* The versions are equal but the contents are not: one side has events beyond the version. They are requested too, since that is the
+     * only way to get them if an earlier event was lost with its replica. */
     private void onDifference(Message.Digest digest, List<byte[]> answer) {
         if (!digest.settled()) {
             answer.add(replies.pullRows());
@@ -222,7 +222,7 @@ public final class Synchronizer {
         }
     }
 
-    /* Neither has anything beyond the version: an alarm. */
+    /* Neither side has events beyond the version, so they have diverged. */
     private Response onDivergence(Message.Digest digest) {
         counters.add(Metric.DIVERGENCES);
         return comparison.isDue(state.visibleFingerprint(), digest.fingerprint())
@@ -230,7 +230,7 @@ public final class Synchronizer {
                 : Response.NOTHING;
     }
 
-    /* the rows that could be joined */
+    /* returns the rows that could be joined */
     private List<Message.Row> joinRows(
             List<Message.Row> rows, VersionVector header, Message.@Nullable AtomicGroups links) {
         List<Message.Row> joined = new ArrayList<>();
@@ -245,14 +245,14 @@ public final class Synchronizer {
             } catch (CrdtException refusal) {
                 counters.refused(row.name(), refusal);
             }
-            if (links == null) { // nothing here belongs together, so nobody has to wait for the rest
+            if (links == null) { // no rows belong together, so readers need not wait for the rest
                 state.visibility().publish();
             }
         }
         return joined;
     }
 
-    /* false if the row leaves out what this replica has not got either */
+    /* returns false if the row leaves out something that this replica lacks too */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean joinRow(
             ObjectEntry<T, D, C> entry, Message.Row row, VersionVector header, HybridTimestamp notAfter) {
         Decoded<D> decoded;
@@ -264,7 +264,7 @@ public final class Synchronizer {
         return joins.join(entry, row, decoded, header);
     }
 
-    /* the row takes its place in the answer when all of it is joined */
+    /* the row takes its place in the answer once it is joined completely */
     private Response onPiece(Message.Piece piece, Consumer<Message> keep) {
         checkEvents(piece.header());
         checkEvents(List.of(piece.row()));
@@ -306,8 +306,8 @@ public final class Synchronizer {
         return joined.size() < listed.size() ? Response.WAITING : Response.NOTHING;
     }
 
-    /* Rows that were chosen for a version that this replica has not got, since it has forgotten what it had, may be a part only of what
-     * was changed together. */
+    /* If this replica has lost state since its request, the rows were chosen for a version that it no longer has, and a group may be
+     * incomplete. */
     private boolean isPartOfMore(Message.@Nullable AtomicGroups links) {
         return links != null && !state.version().covers(seenBy(links.since()));
     }
@@ -345,7 +345,7 @@ public final class Synchronizer {
         }
     }
 
-    /* not if this replica has forgotten what it had when it asked */
+    /* false if this replica has lost state since its request */
     private boolean isMadeForThis(Message.Advance end) {
         return state.version().covers(seenBy(end.since())) && state.received().covers(end.beyond());
     }
@@ -372,8 +372,8 @@ public final class Synchronizer {
         return Response.NOTHING;
     }
 
-    /* A range of a scan that another replica began, perhaps one that lived at this address before, cannot be answered here: this
-     * replica may not have what that one's header promises. */
+    /* A range of a scan that another replica started, perhaps an earlier one at this address, cannot be answered here: this replica may
+     * lack events that its header covers. */
     private Response onRangePull(Message.RangePull pull) {
         return pull.range().answer().sender().equals(state.id())
                 ? new Response(
@@ -403,7 +403,7 @@ public final class Synchronizer {
         return joined.size() < message.rows().size() ? Response.WAITING : Response.NOTHING;
     }
 
-    /* if the sender has dropped an object, and has it again, its clock does not tell that something of it was removed */
+    /* if the sender has dropped and recreated an object, its clock does not show the earlier removals */
     private void noteRemovals(List<Message.Row> joined, VersionVector seen) {
         if (!joined.isEmpty()) {
             state.received().emptiedBy(seen);
@@ -425,7 +425,7 @@ public final class Synchronizer {
         }
     }
 
-    /* one that comes early is worth passing on as well: others may have what it waits for */
+    /* an early event is forwarded too: other peers may have what it waits for */
     private Response onFresh(Message.Fresh event, Consumer<Message> keep) {
         Response response = fresh.receive(event, keep);
         if (response.grew()) {
@@ -437,14 +437,14 @@ public final class Synchronizer {
         return response;
     }
 
-    /* one that is refused does not hold up the others, as in an answer of rows */
+    /* a refused event does not block the others, as in an answer of rows */
     private Response onEvents(Message.Events events, Consumer<Message> keep) {
         boolean grew = false;
         for (Message.Fresh event : events.events()) {
             try {
                 grew |= onFresh(event, keep).grew();
             } catch (DuplicateReplicaException duplicate) {
-                throw duplicate; // all of them again, under another identity
+                throw duplicate; // all are received again under another identity
             } catch (CrdtException refusal) {
                 counters.refused(event.parts().get(0).row().name(), refusal);
             }
@@ -453,7 +453,7 @@ public final class Synchronizer {
         return new Response(grew, Collections.emptyIterator());
     }
 
-    /* whether an event that came early has taken effect now, or never will */
+    /* whether an early event has now been applied, or never will be */
     private boolean isDone(Message.Fresh event, Consumer<Message> keep) {
         if (fresh.isEarly(event)) {
             return false;

@@ -37,14 +37,14 @@ import org.crdt4j.replica.objects.UnreadableEntry;
 import org.crdt4j.replica.objects.WholeRow;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what cannot be read here, and reads it as soon as it can be. Guarded by the replica's lock. */
+/** Keeps the messages of unreadable objects, and decodes them as soon as possible. Guarded by the replica's lock. */
 public final class UnreadableObjects {
 
-    /* An object becomes unreadable with the first message that cannot be decoded: what it held is then the first of the messages that are
-     * kept. It is readable again when all of them can be decoded, and every event has come on which they build. They are applied in the order
-     * in which they came, to a new object that counts as seen what their senders had seen.
+    /* An object becomes unreadable with the first message that cannot be decoded; its previous state is then the first kept message. It is
+     * readable again when all messages can be decoded and all their dependencies have arrived. They are applied in the order of arrival to
+     * a new object, which treats the versions of their senders as seen.
      *
-     * So its clock says the truth all the time: what is reflected on the object is in the messages. */
+     * So the clock is always correct: all that is reflected on the object is in the messages. */
 
     private static final WireFormat<CausalContext> CONTEXT = WireFormat.context();
 
@@ -53,15 +53,15 @@ public final class UnreadableObjects {
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
     private static final int MOST_LOGGED = 100;
 
-    /** A message about an object that could not be read. */
-    @SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
+    /** A message about an unreadable object. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Kept(String name, String type, VersionVector clock, byte[] message) {}
 
     private final String replica;
     private final ReplicaState state;
     private final KnownTypes types;
 
-    /** What the log says is missing. */
+    /** The missing types and classes that were logged. */
     private final Set<String> logged = new HashSet<>();
 
     public UnreadableObjects(String replica, ReplicaState state, KnownTypes types) {
@@ -70,7 +70,7 @@ public final class UnreadableObjects {
         this.types = types;
     }
 
-    /** The object that a row is about, which may be new and is then not yet part of the replica. */
+    /** Returns the object of a row. A new one is not yet part of the replica. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
         return entryOf(row, state.find(row.name()).orElse(null));
     }
@@ -89,7 +89,7 @@ public final class UnreadableObjects {
                 : state.prepare(row.name(), type);
     }
 
-    /** An event as a peer can take it that has nothing but what is kept of the objects. */
+    /** Returns an event in a form that a peer can apply if it only has the kept messages of the objects. */
     static Message.Fresh alone(Message.Fresh event, ReplicaState state) {
         List<Message.Part> parts = event.parts().stream()
                 .map(part -> {
@@ -109,7 +109,7 @@ public final class UnreadableObjects {
         return new UnreadableEntry(name, typeName, new ObjectContext(state, clock), reason);
     }
 
-    /* A type may be missing only until the application asks for the first handle, so that is no warning. */
+    /* A type may only be missing until the application gets its first handle, so this is not a warning. */
     private void log(UnreadableEntry entry) {
         if (logged.size() < MOST_LOGGED
                 && logged.add(String.valueOf(entry.reason().getMessage()))) {
@@ -134,7 +134,7 @@ public final class UnreadableObjects {
         readAgain(kept);
     }
 
-    /** Keeps what an event is on an object, if that cannot be decoded. */
+    /** Keeps the part of an event on an object, if it cannot be decoded. */
     public void keep(ObjectEntry<?, ?, ?> entry, Message.Fresh event, Message.Part part, CrdtException reason) {
         VersionVector before = entry.clock().vector();
         UnreadableEntry kept = unreadable(entry, reason);
@@ -181,7 +181,7 @@ public final class UnreadableObjects {
         }
     }
 
-    /* what was here before, and has been dropped, must not come back */
+    /* content that was received earlier and dropped must not return */
     private void addNew(UnreadableEntry entry) {
         if (!state.contains(entry)) {
             if (!state.floor().isEmpty()) {
@@ -193,8 +193,8 @@ public final class UnreadableObjects {
     }
 
     /**
-     * The events of others on which the content of an event builds. Deltas of types with dots begin with them, whatever follows. Other
-     * contents do not name replicas that are known here in this way, but for rare cases: then the event comes again with a whole state.
+     * Returns the dependencies of an event on other replicas. The delta of a causal type starts with its context, whatever follows. Other
+     * contents rarely parse as a context of known replicas; if one does, the event arrives again with a whole state.
      */
     CausalContext contextOf(byte[] content, ReplicaId author) {
         CausalContext[] context = {CausalContext.empty()};
@@ -211,7 +211,7 @@ public final class UnreadableObjects {
         try {
             state.codec().decode(beginning, content);
         } catch (CrdtException rest) {
-            // the rest is left over, or this is no context
+            // bytes are left over, or this is not a context
         }
         boolean isContext = context[0].origins().stream()
                 .anyMatch(origin -> origin.equals(author) || state.received().max(origin) > 0);
@@ -226,7 +226,7 @@ public final class UnreadableObjects {
                 .toList();
     }
 
-    /** Asks a peer who it is, if a whole state would take the place of many messages: only whoever makes an answer can be asked for a part of it. */
+    /** Asks a peer for its identity if a whole state would replace many messages: a range can only be requested from the sender of an answer. */
     List<byte[]> askFor(List<byte[]> answer, Replies replies) {
         if (!withLongMessages().isEmpty()) {
             answer.add(replies.pullRows());
@@ -234,7 +234,7 @@ public final class UnreadableObjects {
         return answer;
     }
 
-    /** Asks a peer for the whole state of objects of which many messages are kept. */
+    /** Requests the whole state of the objects for which many messages are kept. */
     Response askFor(ReplicaId peer, Replies replies) {
         Message.AnswerId answer = new Message.AnswerId(peer, 0);
         return Response.replying(withLongMessages().stream()
@@ -242,7 +242,7 @@ public final class UnreadableObjects {
                 .toList());
     }
 
-    /** Takes back what was stored of an object that could not be read. */
+    /** Restores a stored message of an unreadable object. */
     public void restore(Kept stored) {
         ObjectEntry<?, ?, ?> present = state.find(stored.name()).orElse(null);
         UnreadableEntry entry = present instanceof UnreadableEntry kept
@@ -256,23 +256,23 @@ public final class UnreadableObjects {
         }
     }
 
-    /** Reads what can be read of all that was stored, and names the rest. */
+    /** Decodes the restored objects that are readable, and logs the others. */
     public void restored() {
         readAll();
         state.unreadable().values().forEach(this::log);
     }
 
-    /** Notes a type that is used here. Returns whether objects may be readable because of that. */
+    /** Records a type that is used here. Returns whether objects may have become readable. */
     public boolean isNewTo(CrdtType<?, ?, ?> type) {
         return types.add(type) && !state.unreadable().isEmpty();
     }
 
-    /** Reads all objects that can be read now. */
+    /** Decodes all objects that are readable now. */
     public void readAll() {
         List.copyOf(state.unreadable().values()).forEach(this::readAgain);
     }
 
-    /** The object, readable if that is possible by now. */
+    /** Returns the object, decoded if that is now possible. */
     public ObjectEntry<?, ?, ?> read(ObjectEntry<?, ?, ?> entry) {
         if (entry instanceof UnreadableEntry unreadable) {
             readAgain(unreadable);
@@ -281,7 +281,7 @@ public final class UnreadableObjects {
         return entry;
     }
 
-    /* not twice for the same reason */
+    /* does not retry for the same reason */
     private void readAgain(UnreadableEntry entry) {
         CrdtType<?, ?, ?> type = types.get(entry.type().name());
         if (type == null || !entry.beginReading()) {
@@ -301,7 +301,7 @@ public final class UnreadableObjects {
         reading.apply();
     }
 
-    /** While an object is put together, nothing counts as seen but what is on it, and what the senders of its messages had seen. */
+    /** While an object is assembled, only its own clock and the versions of the messages' senders count as seen. */
     private static final class Assembled extends ObjectContext {
 
         private @Nullable VersionVector sendersSaw = VersionVector.empty();
@@ -328,7 +328,7 @@ public final class UnreadableObjects {
         }
     }
 
-    /** Puts an object together from messages: all are decoded before the first is applied. */
+    /** Assembles an object from messages: all are decoded before the first is applied. */
     private final class Reading<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
         private final UnreadableEntry unreadable;
@@ -380,7 +380,7 @@ public final class UnreadableObjects {
             return decoded.value();
         }
 
-        /** Refuses an object if something has not come on which an event builds. */
+        /** Refuses an object if a dependency of an event has not arrived. */
         void checkComplete() {
             for (ReplicaId origin : needed.origins()) {
                 long known = Math.max(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The protocol as a state machine: takes messages, changes the objects, says what to reply. Nothing here waits, sends or stores. */
+/** The protocol as a state machine: it handles messages, changes the objects and returns replies. It does not block, send or store. */
 @NullMarked
 package org.crdt4j.replica.protocol;
 
