@@ -22,28 +22,28 @@ import org.crdt4j.replica.protocol.PieceStream;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot in the making: a portion of the objects at a time, while the replica goes on. {@link Recovery} reads it. */
+/** A snapshot in progress. It is written a portion of the objects at a time, while the replica keeps running. {@link Recovery} reads it. */
 public final class Checkpoint {
 
-    /* What lies in a snapshot: the head, which says how things were when it began; each object as it was when its turn came; between
-     * them the records that were kept meanwhile; and the end. Whoever reads it takes the objects first and then the records. Some of these are
-     * in the objects already. That does no harm: a record is a message, and messages may come late and twice.
+    /* A snapshot contains the head, with the state at its start; each object as it was when it was written; between them the records stored
+     * in the meantime; and the end. Recovery applies the objects first and then the records. Some records are already in the objects. That
+     * is harmless: a record is a message, and messages may be late or duplicated.
      *
-     * An object that is too large for one part is in several pieces. A row that was coming in pieces when the
-     * snapshot was begun is there as far as it had come, so that the pieces in the records can complete it.
+     * An object that is too large for one part is written in pieces. A row that was arriving in pieces at the start is written as far as it
+     * had arrived, so that the pieces in the records can complete it.
      *
-     * Two things are taken at the end. The floor: an object that was dropped before its turn came is in no part, so its events must count as
-     * those that have left the index. And what objects were emptied by: they are empty already when the record of it is read. */
+     * Two values are taken at the end. One is the floor: an object that was dropped before it was written is in no part, so its events must
+     * count as having left the index. The other is emptiedBy: those objects are already empty when the record that emptied them is read. */
 
     static final byte HEAD = 1;
     static final byte OBJECT = 2;
     static final byte RECORD = 3;
     static final byte END = 4;
 
-    /* a message that is read like a record, but before the objects: a piece of one, or one that a row alone does not describe */
+    /* a message that is read like a record, but before the objects: a piece, or an object that a row alone does not describe */
     static final byte MESSAGE = 6;
 
-    /* one message about an object that cannot be read */
+    /* one message about an unreadable object */
     static final byte KEPT = 7;
 
     /* a kind and a length before each part */
@@ -96,12 +96,12 @@ public final class Checkpoint {
         pieces.add(new Pieces(row, (piece, out) -> out.put(MESSAGE, codec.encode(MessageFormat.INSTANCE, piece))));
     }
 
-    /** Takes a record that was kept meanwhile. */
+    /** Adds a record that was stored in the meantime. */
     void add(byte[] record) {
         portion.putCopy(RECORD, record);
     }
 
-    /** The next portion: what was put aside, and some objects; at least twice as much of them, or what comes meanwhile could be more than is done. */
+    /** Returns the next portion: the queued records, and at least twice as many bytes of objects, so that the snapshot outpaces new records. */
     List<byte[]> next() {
         long full = portion.size() + Math.max(state.batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
@@ -146,7 +146,8 @@ public final class Checkpoint {
         large = new LargePart(encoder, made -> portion.putAll(made.get()));
     }
 
-    /* What fits into a message is kept as one row, which the first release reads. Only a short row is encoded under the lock. */
+    /* An object that fits into a message is stored as one row, which the first release can read. Only a short row is encoded under the
+     * lock. */
     private void put(ObjectEntry<?, ?, ?> entry) {
         VersionVector floor = entry.floor();
         if (entry.isTooLarge(VersionVector.empty()) || !putShort(entry)) {
@@ -176,7 +177,7 @@ public final class Checkpoint {
         return out;
     }
 
-    /* the end declares the parts of the kind OBJECT */
+    /* the end part states the number of OBJECT parts */
     private void count(VersionVector floor) {
         if (floor.isEmpty()) {
             objects++;
@@ -192,13 +193,13 @@ public final class Checkpoint {
         }
     }
 
-    /** What {@link #next} waits for, and needs no lock of the replica; null if there is nothing. Thread-safe. */
+    /** Returns the work that {@link #next} waits for, which needs no lock of the replica; null if there is none. Thread-safe. */
     @Nullable
     LargePart awaited() {
         return large;
     }
 
-    /* all that can be encoded is kept */
+    /* everything that can be encoded is stored */
     private void putInPieces(ObjectEntry<?, ?, ?> entry) {
         Iterator<Message.Row> rows = entry.pieces(
                 VersionVector.empty(),
@@ -207,7 +208,7 @@ public final class Checkpoint {
         addPieces(new PieceStream(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
     }
 
-    /* of values that were left out, by a thread without the lock */
+    /* records the failures of values that a thread without the lock has left out */
     private void noteFailures() {
         for (Runnable failure = failures.poll(); failure != null; failure = failures.poll()) {
             failure.run();
@@ -235,7 +236,7 @@ public final class Checkpoint {
         return state;
     }
 
-    /** Whether something could not be encoded. The records have it, and without them it would count as removed. */
+    /** Whether a value could not be encoded. The records contain it, and without them it would count as removed. */
     boolean lacksValues() {
         return lacksValues;
     }

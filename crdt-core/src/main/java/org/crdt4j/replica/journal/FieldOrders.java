@@ -18,8 +18,8 @@ import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
 /**
- * The order in which a storage has the fields of plain classes. It follows from their names, and the values have no names: so after an undeclared renaming,
- * fields of one type would silently get each other's values. Guarded by the replica's lock.
+ * Records the order in which the fields of plain classes are stored. The order follows from the field names, which are not stored with the values. So after
+ * an undeclared renaming, fields of one type would silently swap their values. Guarded by the replica's lock.
  */
 final class FieldOrders {
 
@@ -28,7 +28,7 @@ final class FieldOrders {
 
     private final Map<Integer, List<String>> stored = new TreeMap<>();
 
-    /** Takes a stored message; returns false if it is about something else. */
+    /** Restores a stored message; returns false if it is not a field record. */
     boolean restore(Message message, Codec codec) {
         if (!(message instanceof Message.Rows rows
                 && rows.rows().size() == 1
@@ -53,9 +53,9 @@ final class FieldOrders {
     }
 
     /**
-     * Takes the classes of a codec, after all that was stored.
+     * Checks and records the classes of a codec, after all stored messages were restored.
      *
-     * @return the records of those that the storage does not have yet
+     * @return the records of the classes that the storage does not have yet
      * @throws IncompatibleTypeException if a field has moved
      */
     List<byte[]> adopt(Codec codec) {
@@ -95,7 +95,7 @@ final class FieldOrders {
                 .toList();
     }
 
-    /** The records of all classes, also of those that are not registered now. */
+    /** Returns the records of all classes, including those that are not registered now. */
     List<byte[]> records(Codec codec) {
         return stored.entrySet().stream()
                 .map(each -> record(each.getKey(), each.getValue(), codec))

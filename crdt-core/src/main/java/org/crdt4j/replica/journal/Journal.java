@@ -11,8 +11,8 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica keeps: it says when a snapshot is due, and remembers that something could not be kept. Such a replica must not go
- * on: it has in memory what it would not have after a restart, and nobody may hear of that.
+ * Stores the records of a replica, decides when a snapshot is due, and remembers a failure of the storage. After a failure the replica must
+ * stop: its memory has changes that a restart would lose, and these must not be published.
  */
 public final class Journal {
 
@@ -26,7 +26,7 @@ public final class Journal {
     private volatile JournalStorage.@Nullable Snapshot writer;
     private volatile JournalStorage.@Nullable Snapshot completed;
 
-    /* whether the records cannot stay, since they are of another identity */
+    /* whether the records must be replaced, since they belong to another identity */
     private boolean isNeeded;
 
     private volatile boolean failed;
@@ -37,7 +37,7 @@ public final class Journal {
         this.storage = storage;
     }
 
-    /** Whether there is no storage, so that a replica that ends is not back. */
+    /** Whether there is no storage, so that the replica cannot be reopened. */
     public boolean keepsNothing() {
         return storage.keepsNothing();
     }
@@ -46,7 +46,7 @@ public final class Journal {
         return failed;
     }
 
-    /** What went wrong with the storage; empty as long as nothing did. */
+    /** Returns the failure of the storage, empty if there was none. */
     public Optional<String> failure() {
         Throwable thrown = reason;
         return failed
@@ -74,7 +74,7 @@ public final class Journal {
         });
     }
 
-    /** Returns when all that was appended before survives. To be called before anybody hears of it. Thread-safe. */
+    /** Returns when all appended records are durable. Must be called before they are published. Thread-safe. */
     public void force() {
         if (failed) {
             RuntimeException failure = takeUntold();
@@ -86,7 +86,7 @@ public final class Journal {
         guarded(storage::force);
     }
 
-    /** The same; returns whether it survives. If not, whoever made the event is told by {@link #force}. */
+    /** Like {@link #force}, but returns whether it succeeded. If not, {@link #force} throws for the author of the event. */
     public boolean isForced() {
         if (failed) {
             return false;
@@ -94,7 +94,7 @@ public final class Journal {
         try {
             guarded(storage::force);
             return true;
-        } catch (RuntimeException failure) { // thrown to whoever forces next
+        } catch (RuntimeException failure) { // thrown by the next call of force
             synchronized (this) {
                 untold = failure;
             }
@@ -112,20 +112,20 @@ public final class Journal {
         return fieldOrders;
     }
 
-    /** Goes on with what the storage had when it was opened. */
+    /** Continues with the sizes that the storage had when it was opened. */
     void resume(long snapshotSize, long recordsSize) {
         snapshotBytes = snapshotSize;
         recordBytes = recordsSize;
     }
 
-    /** Whether a snapshot is being made, or the records outweigh the last one, and a mebibyte. */
+    /** Whether a snapshot is in progress, or the records have outgrown the last one and exceed a mebibyte. */
     boolean isDue() {
         return checkpoint != null || recordBytes > Math.max(MIN_RECORD_BYTES, 2 * snapshotBytes);
     }
 
     /**
-     * Makes a portion of a snapshot, the first one if none is being made; returns whether that was the last. Then the snapshot is kept in place
-     * of the records. If it cannot be made, or lacks a value, the records stay, and it is not due again for a while.
+     * Writes a portion of a snapshot, starting one if necessary; returns whether it is complete. It then replaces the records. If it fails or
+     * lacks a value, the records stay and the next attempt is delayed.
      */
     public boolean advance(ReplicaState state) {
         if (storage.keepsNothing()) {
@@ -143,9 +143,9 @@ public final class Journal {
     }
 
     /**
-     * Does what a snapshot in the making needs no lock of the replica for.
+     * Does the work of the current snapshot that needs no lock of the replica.
      *
-     * @param isPatient whether others can be expected to do it
+     * @param isPatient whether another thread can be expected to do it
      */
     public void work(boolean isPatient) {
         Checkpoint current = checkpoint;
@@ -153,7 +153,7 @@ public final class Journal {
         if (awaited == null) {
             return;
         }
-        JournalStorage.Snapshot begun = writer; // null for a moment, while the first portion is made
+        JournalStorage.Snapshot begun = writer; // briefly null while the first portion is written
         if (!isPatient) {
             awaited.make();
         } else if (begun != null && awaited.pass()) {
@@ -161,7 +161,7 @@ public final class Journal {
         }
     }
 
-    /** The same; returns when the next portion can be made without waiting, also the first one. */
+    /** Returns when the next portion, or the first one, can be written without waiting; does the necessary work itself. */
     public void workAll() {
         Checkpoint current = checkpoint;
         LargePart awaited = current == null ? null : current.awaited();
@@ -173,9 +173,9 @@ public final class Journal {
     }
 
     /**
-     * Makes a portion of a snapshot if one is due; returns whether it was.
+     * Writes a portion of a snapshot if one is due; returns whether it was.
      *
-     * @param isPatient whether to leave that to a later change if the storage has much to write
+     * @param isPatient whether to leave that to a later change if the storage is busy
      */
     public boolean advanceIfDue(ReplicaState state, ReplicaCounters counters, boolean isPatient) {
         boolean due = isDue();
@@ -189,14 +189,14 @@ public final class Journal {
         return due;
     }
 
-    /* a storage cannot begin a snapshot while the one before is on its way to the disk */
+    /* a storage cannot start a snapshot while the previous one is being written to disk */
     private boolean isStorageReady(boolean isPatient) {
         JournalStorage.Snapshot begun = writer;
         JournalStorage.Snapshot last = completed;
         return begun != null ? !isPatient || begun.isReady() : last == null || last.isReady();
     }
 
-    /** Returns when the snapshot that was completed last survives. */
+    /** Returns when the last completed snapshot is durable. */
     public void settle() {
         JournalStorage.Snapshot last = completed;
         if (last != null) {
@@ -204,7 +204,7 @@ public final class Journal {
         }
     }
 
-    /** Makes a whole snapshot at once, of the replica as it is now. */
+    /** Writes a whole snapshot of the current state at once. */
     public void beginAnew(ReplicaState state) {
         giveUp();
         isNeeded = true;
@@ -275,7 +275,7 @@ public final class Journal {
         }
     }
 
-    /* what cannot be encoded now is in the storage as it was before */
+    /* content that cannot be encoded now is copied from the storage */
     private void transcribe(ReplicaState state) {
         try (JournalStorage.Snapshot transcript = storage.beginSnapshot()) {
             long length = new StoredStateCopy(state, transcript).write(storage);
@@ -295,7 +295,7 @@ public final class Journal {
         }
     }
 
-    /** Closes the storage. A snapshot that is not complete is given up: the records are there. */
+    /** Closes the storage. An incomplete snapshot is discarded; the records remain. */
     public void close() {
         try {
             giveUp();

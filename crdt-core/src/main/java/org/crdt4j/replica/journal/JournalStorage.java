@@ -5,34 +5,34 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Where a journal lies: what it needs of the storage that the application has given. */
+/** The operations that the journal needs from the application's storage. */
 public interface JournalStorage {
 
-    /** Whether nothing is kept, so that a replica that ends does not come back. */
+    /** Whether nothing is stored, so that the replica cannot be reopened. */
     boolean keepsNothing();
 
-    /** Whether records may be missing that were appended before. */
+    /** Whether appended records may have been lost. */
     boolean mayHaveForgotten();
 
     /** Whether another replica may use the identity in this storage. */
     boolean isCopy();
 
-    /** Whether the storage may have been set back to an earlier state. */
+    /** Whether the storage may have been reset to an earlier state. */
     boolean mayBeEarlier();
 
-    /** The last snapshot, empty if there is none. The caller closes it. */
+    /** Opens the last snapshot; empty if there is none. The caller closes it. */
     Optional<InputStream> openSnapshot();
 
-    /** Gives the records since the last snapshot, in the order in which they were appended. */
+    /** Passes on the records since the last snapshot, in the order in which they were appended. */
     void readRecords(Consumer<byte[]> reader);
 
-    /** Appends a record, which survives once {@link #force} has returned. */
+    /** Appends a record, which is durable once {@link #force} has returned. */
     void append(byte[] record);
 
-    /** Returns when all survives that was appended before. Thread-safe. */
+    /** Returns when all appended records are durable. Thread-safe. */
     void force();
 
-    /** Begins a snapshot that comes in parts. */
+    /** Starts a snapshot that is written in parts. */
     Snapshot beginSnapshot();
 
     /** Releases the storage. */
@@ -44,22 +44,22 @@ public interface JournalStorage {
         /** Refuses a part for which there is no room, before anything is written. */
         void checkRoom(byte[] part);
 
-        /** Takes the next part. */
+        /** Adds the next part. */
         void add(byte[] part);
 
-        /** Whether the next part can be taken at once; when it is complete, whether the next snapshot can begin. */
+        /** Whether the next part can be added without waiting; after completion, whether the next snapshot can start. */
         boolean isReady();
 
-        /** Runs work that takes long, on a thread of the storage if it has one. Thread-safe. */
+        /** Runs slow work, on the storage's thread if it has one. Thread-safe. */
         void execute(Runnable work);
 
-        /** Puts all parts in place of the last snapshot and of all records until now. */
+        /** Replaces the last snapshot and all records so far with these parts. */
         void complete();
 
-        /** Returns when the complete snapshot survives. */
+        /** Returns when the complete snapshot is durable. */
         void settle();
 
-        /** Gives up what is not complete. */
+        /** Discards the snapshot if it is incomplete. */
         @Override
         void close();
     }

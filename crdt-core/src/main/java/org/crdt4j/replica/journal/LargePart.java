@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A part of a snapshot that takes long to encode. It is encoded without the replica's lock, so changes go on meanwhile. Thread-safe. */
+/** A part of a snapshot that is slow to encode. It is encoded without the replica's lock, so that changes can continue. Thread-safe. */
 final class LargePart {
 
-    /* So many changes of the application leave the work to threads that bring messages of peers. These have to do it: that slows them down to the
-     * pace of the snapshot. */
+    /* For this many local changes, the work is left to the threads that receive messages. They have to do it, which slows them to the speed of
+     * the snapshot. */
     private static final int PATIENCE = 200;
 
     private final Supplier<PendingParts> encoder;
@@ -21,29 +21,29 @@ final class LargePart {
     private volatile @Nullable Supplier<PendingParts> outcome;
 
     /**
-     * A part that is not encoded yet.
+     * Creates a part that is not encoded yet.
      *
      * @param encoder encodes it
-     * @param taker takes it into the snapshot, under the replica's lock; its argument throws what the encoder has thrown
+     * @param taker adds the part to the snapshot, under the replica's lock; its argument throws if the encoder failed
      */
     LargePart(Supplier<PendingParts> encoder, Consumer<Supplier<PendingParts>> taker) {
         this.encoder = encoder;
         this.taker = taker;
     }
 
-    /** Encodes it, unless another thread is doing that. */
+    /** Encodes the part, unless another thread is doing that. */
     void make() {
         if (making.tryLock()) {
             makeAndUnlock();
         }
     }
 
-    /** Notes a change of the application; returns true, once, when so many have passed that the work cannot be left to others any more. */
+    /** Counts a local change; returns true, once, when the work can no longer be left to other threads. */
     boolean pass() {
         return passed.getAndIncrement() == PATIENCE;
     }
 
-    /** Returns when it is encoded, by this thread or another one. */
+    /** Returns when this or another thread has encoded the part. */
     void await() {
         making.lock();
         makeAndUnlock();
@@ -63,7 +63,7 @@ final class LargePart {
         try {
             PendingParts parts = encoder.get();
             return () -> parts;
-        } catch (RuntimeException | Error failure) { // thrown again where it is taken
+        } catch (RuntimeException | Error failure) { // rethrown when the part is added to the snapshot
             return () -> {
                 throw failure;
             };

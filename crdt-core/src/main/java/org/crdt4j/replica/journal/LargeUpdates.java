@@ -17,8 +17,8 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.PieceStream;
 
 /**
- * Keeps updates of one object that are larger than a message. The storage gets the pieces of a row with what the update has changed, and peers ask
- * for them. Guarded by the replica's lock.
+ * Stores updates of one object that are larger than a message. The storage gets the changes as the pieces of a row, and peers request them.
+ * Guarded by the replica's lock.
  */
 public final class LargeUpdates {
 
@@ -31,11 +31,11 @@ public final class LargeUpdates {
     }
 
     /**
-     * Whether what was done to an object can be kept and sent in pieces. Each is made once to see that, and none is held.
+     * Whether an update can be stored and sent in pieces. Each piece is encoded once as a trial and then discarded.
      *
-     * @param entry the object, changed
-     * @param delta what was done
-     * @param clockBefore the last event of this replica on it before that
+     * @param entry the changed object
+     * @param delta the delta of the update
+     * @param clockBefore this replica's previous event on it
      */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean isDivisible(
             ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
@@ -46,12 +46,12 @@ public final class LargeUpdates {
             }
             return true;
         } catch (IllegalArgumentException
-                | CrdtException refusal) { // a single value that the checks before did not see
+                | CrdtException refusal) { // a single value that the earlier checks did not cover
             return false;
         }
     }
 
-    /** Has the storage keep an update that was recorded. */
+    /** Stores a recorded update. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(
             ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
         if (journal.keepsNothing()) {

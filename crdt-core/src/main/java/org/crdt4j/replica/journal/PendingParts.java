@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The bytes of a snapshot that the storage has not taken yet. Large arrays are passed on as they are, since the replica's lock is held. */
+/** The bytes of a snapshot that are not yet written to the storage. Large arrays are passed on without copying, since the replica's lock is held. */
 final class PendingParts {
 
     private static final int COPIED_BYTES = 1 << 16;
@@ -15,7 +15,7 @@ final class PendingParts {
     private final List<byte[]> arrays = new ArrayList<>();
     private long size;
 
-    /** Adds a part behind its kind and its length. The array must not change any more. */
+    /** Adds a part after its kind and length. The array must not change afterwards. */
     void put(byte kind, byte[] part) {
         add(ByteBuffer.allocate(Checkpoint.PART_HEADER_BYTES)
                 .put(kind)
@@ -24,12 +24,12 @@ final class PendingParts {
         add(part);
     }
 
-    /** The same for an array that its owner may use again. */
+    /** Like {@link #put}, for an array that its owner may reuse. */
     void putCopy(byte kind, byte[] part) {
         put(kind, part.length > COPIED_BYTES ? part.clone() : part);
     }
 
-    /** Moves all bytes of another to the end of these. */
+    /** Moves all bytes of another instance to the end of this one. */
     void putAll(PendingParts other) {
         other.take().forEach(this::add);
     }
@@ -55,7 +55,7 @@ final class PendingParts {
         return size;
     }
 
-    /** Returns all bytes in order, and forgets them. */
+    /** Removes and returns all bytes, in order. */
     List<byte[]> take() {
         flush();
         List<byte[]> taken = List.copyOf(arrays);

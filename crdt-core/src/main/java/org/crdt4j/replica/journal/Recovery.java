@@ -27,11 +27,11 @@ import org.crdt4j.replica.protocol.Synchronizer;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
-/** What a replica keeps, and how it comes back: a snapshot, then the messages that changed it since, its own pushes among them. */
+/** Restores a replica from its storage: the snapshot, then the messages that changed it since, including its own pushes. */
 public final class Recovery {
 
-    /* A snapshot is a row of parts, each behind its kind and its length, so that no limit of a message holds for all objects together;
-     * see Checkpoint. */
+    /* A snapshot is a sequence of parts, each after its kind and length, so the size limit of a message does not apply to the whole; see
+     * Checkpoint. */
 
     record Head(ReplicaId id, Message.Mark mark) {}
 
@@ -115,7 +115,10 @@ public final class Recovery {
         this.unreadable = unreadable;
     }
 
-    /** The identity in the storage, or a later incarnation of it if that is wanted; in a new storage the wanted one, or any; in a copy a new one. */
+    /**
+     * Returns the stored identity, or a later incarnation of it if that is requested. A new storage gets the requested identity or a random one; a
+     * copy gets a new one.
+     */
     public static ReplicaId identity(
             JournalStorage storage, Codec codec, @Nullable ReplicaId wanted, Supplier<ReplicaId> identities) {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
@@ -146,7 +149,7 @@ public final class Recovery {
         return wanted;
     }
 
-    /* one under which nothing can have been made that is forgotten */
+    /* returns an identity under which no event can have been made and lost */
     private static ReplicaId identityAfter(ReplicaId kept, @Nullable ReplicaId wanted) {
         if (wanted == null) {
             return kept.nextIncarnation();
@@ -182,10 +185,10 @@ public final class Recovery {
     }
 
     /**
-     * Brings back what is stored. A new storage first gets the identity, so that it is never forgotten once events bear it; so does
-     * one of an earlier incarnation.
+     * Restores the stored state. A new storage, or one of an earlier incarnation, first gets the identity, so that it is durable before any
+     * event uses it.
      *
-     * @return whose the storage was; of a new one, whose it is
+     * @return the identity that the storage had; for a new storage, the present one
      */
     public ReplicaId restore(JournalStorage storage, Journal journal) {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
@@ -203,7 +206,7 @@ public final class Recovery {
         return before;
     }
 
-    /* returns whose it was */
+    /* returns the identity that the storage had */
     private ReplicaId restore(SnapshotReader stored, JournalStorage storage, Journal journal) {
         ReplicaId before;
         try (SnapshotReader snapshot = stored) {
@@ -224,12 +227,12 @@ public final class Recovery {
             }
         });
         unreadable.restored();
-        state.assemblies().clear(); // what is not complete is asked for again
+        state.assemblies().clear(); // incomplete rows are requested again
         journal.resume(stored.bytes(), recordBytes[0]);
         return before;
     }
 
-    /* the objects come before the version: what it covers and an object does not have would count as removed */
+    /* the objects are restored before the version: dots that it covers and an object lacks would count as removed */
     private ReplicaId restore(SnapshotReader snapshot, FieldOrders fieldOrders) {
         Head head = head(state.codec(), snapshot);
         boolean mine = head.id.equals(state.id());
@@ -268,7 +271,7 @@ public final class Recovery {
         return head.id;
     }
 
-    /* An object that cannot be read is passed on as it is stored. Peers then have to learn what was seen here and is not in it. */
+    /* An unreadable object is forwarded as it is stored. Peers then need to know which events were seen here but are not in it. */
     private static Message seenAt(VersionVector version, Message object) {
         if (object instanceof Message.Piece piece) {
             return new Message.Piece(

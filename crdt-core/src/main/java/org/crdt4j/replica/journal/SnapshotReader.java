@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.crdt4j.crdt.WireInput;
 
-/** The parts of a stored snapshot, one at a time; {@link Checkpoint} says what they are. */
+/** Reads the parts of a stored snapshot one at a time; {@link Checkpoint} describes them. */
 public final class SnapshotReader implements Closeable {
 
     static final int NONE = -1;
@@ -24,12 +24,12 @@ public final class SnapshotReader implements Closeable {
         this.parts = new DataInputStream(stream);
     }
 
-    /** The last snapshot of a storage, empty if there is none. */
+    /** Opens the last snapshot of a storage; empty if there is none. */
     static Optional<SnapshotReader> open(JournalStorage storage) {
         return storage.openSnapshot().map(SnapshotReader::new);
     }
 
-    /** The kind of the next part, {@link #NONE} if there is none. */
+    /** Returns the kind of the next part, {@link #NONE} if there is none. */
     int next() {
         try {
             return stream.read();
@@ -38,7 +38,7 @@ public final class SnapshotReader implements Closeable {
         }
     }
 
-    /** The bytes of that part. */
+    /** Returns the bytes of that part. */
     byte[] part() {
         try {
             int length = parts.readInt();
@@ -63,7 +63,7 @@ public final class SnapshotReader implements Closeable {
         return new UncheckedIOException("the snapshot cannot be read: " + failure.getMessage(), failure);
     }
 
-    /** How long the parts are that were read. */
+    /** Returns the total length of the parts read so far. */
     long bytes() {
         return bytes;
     }

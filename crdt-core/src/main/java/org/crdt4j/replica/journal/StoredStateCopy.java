@@ -11,13 +11,13 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.objects.ReplicaState;
 
 /**
- * A snapshot for a new identity that is made of what the storage has, not of the objects: for a moment at which something cannot be encoded. So nothing
- * is lost, and the next {@link Checkpoint} makes it short again.
+ * Builds the snapshot for a new identity from the stored bytes instead of the objects, for the case that an object cannot be encoded. So nothing is
+ * lost, and the next {@link Checkpoint} shortens it again.
  */
 public final class StoredStateCopy {
 
-    /* The parts of the last snapshot stay what they are, and the records since follow as if they had been kept while it was made. Marks of the identity
-     * before say nothing about the last event of the new one. */
+    /* The parts of the last snapshot are copied unchanged, and the later records follow as if they had been stored during it. Marks of the previous
+     * identity do not determine the last event of the new one. */
 
     private final ReplicaState state;
     private final Codec codec;
@@ -30,7 +30,7 @@ public final class StoredStateCopy {
         this.writer = writer;
     }
 
-    /** Writes all of it, and returns its length. */
+    /** Writes the snapshot and returns its length. */
     long write(JournalStorage storage) {
         try (SnapshotReader last = SnapshotReader.open(storage).orElseThrow()) {
             Recovery.Head head = Recovery.head(codec, last);

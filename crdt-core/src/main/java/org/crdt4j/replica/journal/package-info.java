@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Records, checkpoints and recovery: what a replica keeps, and how it comes back. */
+/** Records, checkpoints and recovery: how a replica is stored and restored. */
 @NullMarked
 package org.crdt4j.replica.journal;
 
