@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.replica.journal.JournalStorage;
 
-/** The storage of the application, for the journal. */
+/** Adapts the application's storage to the journal. */
 record ApplicationStorage(Storage storage) implements JournalStorage {
 
     @Override

@@ -19,8 +19,8 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects that change while their listeners do not keep up. Of each it has what the listeners were told last; what has changed since is found by
- * comparing with the object as it is when there is time for it. Guarded by the replica's lock, but for {@link #isEmpty}.
+ * The objects that change while their listeners are behind. It keeps the state that the listeners last received of each, and later compares that
+ * with the current state to find the changes. Guarded by the replica's lock, except for {@link #isEmpty}.
  */
 final class Backlog {
 
@@ -28,7 +28,7 @@ final class Backlog {
     private final Map<ObjectEntry<?, ?, ?>, Before> objects = new LinkedHashMap<>();
     private volatile boolean empty = true;
 
-    /* an object as its listeners know it */
+    /* the state of an object that its listeners last received */
     private static final class Before {
 
         final Differences differences;
@@ -40,17 +40,17 @@ final class Backlog {
         }
     }
 
-    /** Takes an object as it is now, under the lock; gives what is different, without it. */
+    /** Takes a snapshot of an object under the lock; the returned supplier computes the changes without it. */
     interface Differences {
         Supplier<List<?>> until(ObjectEntry<?, ?, ?> now);
     }
 
     /**
-     * What has changed of an object.
+     * The changes of an object.
      *
      * @param entry the object
-     * @param local whether all of it was changed here
-     * @param changes finds the changes, without the lock; as a rule it is one
+     * @param local whether all of them were local
+     * @param changes computes the changes without the lock; usually there is one
      */
     record Difference(ObjectEntry<?, ?, ?> entry, boolean local, Supplier<List<?>> changes) {}
 
@@ -62,7 +62,7 @@ final class Backlog {
         return empty;
     }
 
-    /** Notes what an object is like before it changes, unless that is known already. */
+    /** Records the state of an object before it changes, unless it is already recorded. */
     void remember(ObjectEntry<?, ?, ?> entry) {
         objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
         empty = false;
@@ -79,7 +79,7 @@ final class Backlog {
         return true;
     }
 
-    /** The object that has waited longest; null if none has changed. */
+    /** Returns the changes of the object that has waited longest; null if none has changed. */
     @Nullable
     Difference next() {
         while (!objects.isEmpty()) {
@@ -91,7 +91,7 @@ final class Backlog {
         return null;
     }
 
-    /** What has changed of an object so far; null if nothing has. */
+    /** Returns the changes of an object so far; null if there are none. */
     @Nullable
     Difference take(ObjectEntry<?, ?, ?> entry) {
         Before before = objects.remove(entry);
@@ -101,17 +101,17 @@ final class Backlog {
                 : new Difference(entry, before.changedHere, before.differences.until(entry));
     }
 
-    /** An object as it is now, to be compared with what it is later. */
+    /** Takes a snapshot of an object, to compare with its later state. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
         if (entry.crdt() instanceof ExpiringMap<?, ?> map) {
-            /* only the live object knows what has expired */
+            /* only the live object knows which entries have expired */
             Map<?, ?> before = map.value();
             return now -> {
                 Map<?, ?> after = now.hold(crdt -> ((ExpiringMap<?, ?>) crdt).value());
                 return () -> difference(before, after);
             };
         }
-        /* by itself: the replica has seen already what the copy is to be told */
+        /* a separate context: the replica has already seen the events that the copy is to receive */
         ReplicaContext surroundings = ReplicaContext.of(state.id(), state.clock(), () -> 0L);
         surroundings.context().addAll(entry.clock().snapshot());
         T before = entry.copy(surroundings).crdt();

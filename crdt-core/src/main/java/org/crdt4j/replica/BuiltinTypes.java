@@ -60,7 +60,7 @@ import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
 import org.crdt4j.tree.MovableTree;
 
-/** The one list of built-in types. A new type gets its line here, and nowhere else. */
+/** The list of built-in types. A new type is registered here and nowhere else. */
 public final class BuiltinTypes {
 
     private static final String MAP_OF = "observed-remove-map(";
@@ -125,8 +125,8 @@ public final class BuiltinTypes {
     }
 
     /**
-     * The types that neither nest others nor have parameters. Observed-remove maps of any causal type, distinct counts of any
-     * precision and Bloom filters of any size are known besides.
+     * Returns the types without children or parameters. Replicas also know observed-remove maps of any causal type, distinct counts of any
+     * precision and Bloom filters of any size.
      *
      * @return the types
      */
@@ -135,7 +135,7 @@ public final class BuiltinTypes {
     }
 
     /**
-     * The operation-based types that have no parameters.
+     * Returns the operation-based types without parameters.
      *
      * @return the types
      */
@@ -144,10 +144,10 @@ public final class BuiltinTypes {
     }
 
     /**
-     * A type by its name.
+     * Finds a type by its name.
      *
-     * @param name the name, as it stands in messages
-     * @return the type, empty if there is none of this name
+     * @param name the name used in messages
+     * @return the type, empty if there is none with this name
      */
     public static Optional<CrdtType<?, ?, ?>> find(String name) {
         return find(name, MAX_NESTING);

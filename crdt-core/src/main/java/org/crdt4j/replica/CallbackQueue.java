@@ -14,14 +14,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls code of the application: in order, one call at a time, never under the replica's lock, and not before the storage keeps what the call is
- * about. Thread-safe, but for {@link #takeNews}.
+ * Calls application code in order, one call at a time, never under the replica's lock, and only after the change is durable. Thread-safe, except
+ * for {@link #takeNews}.
  */
 final class CallbackQueue {
 
-    /* Who makes the calls: the thread that made a change makes those that this change leads to, if no other thread is at work here. Calls that were
-     * added meanwhile by other threads go to an executor: at once if the replica has one, otherwise after a while. So no thread works for others for
-     * long. A writer waits when too many calls are waiting; a thread that brings messages of peers never does. */
+    /* The thread that made a change makes the resulting calls, unless another thread is already making calls. Calls that other threads add in the
+     * meantime go to an executor: immediately if the replica has one, otherwise after a while. So no thread works for others for long. A writer
+     * blocks when too many calls are queued; a thread that receives messages never does. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
@@ -34,13 +34,13 @@ final class CallbackQueue {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
 
-    /* what a poll gives when nothing is left */
+    /* returned by poll when the queue is empty */
     private static final Runnable END = CallbackQueue::callNothing;
 
-    /* Which thread makes the calls, until it gives that up. Read without a lock, since no other thread can find itself here. */
+    /* The thread that is making the calls. Read without a lock: a thread only checks whether it is itself. */
     private @Nullable Thread calling;
 
-    /** A list of this queue, so that a change that concerns no other one allocates none. */
+    /** A list of only this queue, so that a change that affects no other queue allocates none. */
     final List<CallbackQueue> alone = List.of(this);
 
     private final Queue<Runnable> queue = new ArrayDeque<>();
@@ -49,11 +49,11 @@ final class CallbackQueue {
     private final Callers callers;
     private final Merged merged;
 
-    /* written with the lock */
+    /* written under the lock */
     private volatile long added;
     private volatile long taken;
 
-    /* how many of the calls that were added are about what the storage keeps; known to the thread that makes the calls */
+    /* the number of added calls whose changes are durable; used by the calling thread */
     private volatile long kept;
     private int writersWaiting;
     private boolean delivering;
@@ -65,19 +65,19 @@ final class CallbackQueue {
     /** The threads that may make the calls. */
     interface Callers {
 
-        /** Who makes all calls that a change leads to; null for the thread that brings it. */
+        /** Returns the executor for all calls of a change; null for the thread that made or received it. */
         @Nullable
         Consumer<Runnable> instead(boolean fromPeer);
 
-        /** Who goes on at once with calls that other threads have added; null for the same thread, for a while. */
+        /** Returns the executor that immediately takes over calls added by other threads; null if the same thread continues for a while. */
         @Nullable
         Consumer<Runnable> next();
 
-        /** Who goes on after that while. */
+        /** Returns the executor that takes over after that while. */
         Consumer<Runnable> spare();
     }
 
-    /** What is told in fewer calls when all others have been made. */
+    /** The merged calls, which are made after all others. */
     interface Merged {
 
         Merged NOTHING = new Merged() {
@@ -99,7 +99,7 @@ final class CallbackQueue {
         Runnable next();
     }
 
-    /** Takes what makes sure that the storage keeps all that calls were added for. If it cannot, they are not made. */
+    /** Creates a queue. The first argument makes the changes of all added calls durable; if it fails, the calls are not made. */
     CallbackQueue(BooleanSupplier isKept, LongSupplier ticker, Callers callers, Merged merged) {
         this.isKept = isKept;
         this.ticker = ticker;
@@ -120,19 +120,19 @@ final class CallbackQueue {
         }
     }
 
-    /** Notes that something was merged. Callers hold the replica's lock. */
+    /** Records that there are merged calls. Callers hold the replica's lock. */
     void noteMerged() {
         hasNews = true;
     }
 
-    /** Whether there is something to {@link #deliver} since this was asked last. Callers hold the replica's lock. */
+    /** Whether there is something new to {@link #deliver} since the previous call. Callers hold the replica's lock. */
     boolean takeNews() {
         boolean had = hasNews;
         hasNews = false;
         return had;
     }
 
-    /** Whether nothing more should be added, since the application does not keep up. */
+    /** Whether the queue is full because the application does not keep up. */
     boolean isFull() {
         return late || added - taken >= FULL;
     }
@@ -141,7 +141,7 @@ final class CallbackQueue {
         return (int) (added - taken);
     }
 
-    /** Has all calls made that were added, by whatever thread. The caller must not hold the replica's lock. */
+    /** Ensures that all added calls are made, by any thread. The caller must not hold the replica's lock. */
     void deliver(boolean fromPeer) {
         long own;
         lock.lock();
@@ -168,7 +168,7 @@ final class CallbackQueue {
         }
     }
 
-    /* a change must not wait for good: if the code that is called waits for this very thread, that would never end */
+    /* the wait is bounded: the called code may be waiting for this thread, which would deadlock */
     private void awaitRoom() {
         long left = PATIENCE_NANOS;
         writersWaiting++;
@@ -182,14 +182,14 @@ final class CallbackQueue {
             }
         } catch (
                 InterruptedException
-                        interruption) { // the change is made, and only the caller knows what the interruption is about
+                        interruption) { // the change is already made, so the interrupt is left to the caller
             Thread.currentThread().interrupt();
         } finally {
             writersWaiting--;
         }
     }
 
-    /* by the thread that has added some of the calls */
+    /* runs on a thread that has added some of the calls */
     private void call(long own) {
         calling = Thread.currentThread();
         boolean helping = false;
@@ -213,7 +213,7 @@ final class CallbackQueue {
         }
     }
 
-    /* by an executor, which may have other things to do as well */
+    /* runs on an executor, which may have other tasks too */
     private void callSome() {
         calling = Thread.currentThread();
         for (int calls = 0; calls < CALLS_OF_A_TASK; calls++) {
@@ -231,7 +231,7 @@ final class CallbackQueue {
         calling = null;
         try {
             executor.accept(this::callSome);
-        } catch (RuntimeException | Error refusal) { // the next change tries it again
+        } catch (RuntimeException | Error refusal) { // the next change retries
             end();
             LOGGER.log(
                     Level.WARNING,
@@ -254,16 +254,15 @@ final class CallbackQueue {
     private static void make(Runnable call) {
         try {
             call.run();
-        } catch (RuntimeException
-                | Error defect) { // whatever it is, those who change objects have nothing to do with it
+        } catch (RuntimeException | Error defect) { // a failure here must not reach the threads that change objects
             LOGGER.log(Level.ERROR, "calling listeners failed", defect);
         }
     }
 
     /**
-     * Waits until all calls have been made that were added before. Does not wait for the thread that asks.
+     * Waits until all calls added so far have been made. Does not wait if the current thread is making them.
      *
-     * @return whether they have been made in time
+     * @return whether they were made in time
      * @throws InterruptedException if the thread was interrupted
      */
     boolean awaitCalls(long nanos) throws InterruptedException {
@@ -273,7 +272,7 @@ final class CallbackQueue {
         writersWaiting++;
         try {
             long own = added;
-            /* a call is taken when the one before it has been made */
+            /* a call is taken only after the previous one was made */
             while (!isCalling() && (delivering ? taken <= own : taken < own) && left > 0) {
                 left = moved.awaitNanos(left);
             }
@@ -292,7 +291,7 @@ final class CallbackQueue {
         return size() > 0 || !merged.isEmpty();
     }
 
-    /* null if there is nothing more to do, and then the next change begins anew */
+    /* returns null if nothing is left; the next change then starts delivery again */
     private @Nullable Runnable next() {
         while (true) {
             Runnable next = poll();
@@ -309,7 +308,7 @@ final class CallbackQueue {
         }
     }
 
-    /* The storage is asked once for all calls that are in the queue by then: each time may cost a write to the disk. */
+    /* Forces the storage once for all queued calls, since each time may cost a disk write. */
     private boolean isTakenKept() {
         if (taken <= kept) {
             return true;
@@ -322,7 +321,7 @@ final class CallbackQueue {
         return isKeptNow;
     }
 
-    /* null if only something merged is left, END if nothing is */
+    /* returns null if only merged calls are left, END if none are */
     private @Nullable Runnable poll() {
         lock.lock();
         try {

@@ -2,17 +2,17 @@
 package org.crdt4j.replica;
 
 /**
- * How far a replica is in taking over what a peer has, see {@link Replica#catchUp}.
+ * The progress of a replica that is receiving many objects from a peer, see {@link Replica#catchUp}.
  *
- * @param received objects that have come so far
- * @param expected how many there are about: some may come twice, others may be made or change meanwhile
+ * @param received the number of objects received so far
+ * @param expected the approximate total: some may arrive twice, and others may be created or changed in the meantime
  */
 public record CatchUp(long received, long expected) {
 
     /**
-     * The same as a share, for people.
+     * Returns the progress as a percentage.
      *
-     * @return how much is here, in percent, from 0 to 100
+     * @return a number from 0 to 100
      */
     public int percent() {
         return (int) (100 * received / expected);

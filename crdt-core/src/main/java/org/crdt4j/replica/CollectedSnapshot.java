@@ -4,7 +4,7 @@ package org.crdt4j.replica;
 import java.io.ByteArrayOutputStream;
 import org.crdt4j.error.LimitExceededException;
 
-/** Collects the parts of a snapshot in memory, for a storage that takes only whole ones. */
+/** Collects the parts of a snapshot in memory, for a storage that only accepts whole snapshots. */
 final class CollectedSnapshot implements SnapshotWriter {
 
     private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
@@ -16,7 +16,7 @@ final class CollectedSnapshot implements SnapshotWriter {
         this.storage = storage;
     }
 
-    /** Refuses a part beyond what an array can hold. */
+    /** Refuses a part that would exceed the maximum size of an array. */
     void checkRoom(byte[] part) {
         if ((long) parts.size() + part.length > MOST_BYTES) {
             throw new LimitExceededException("a snapshot of more than " + MOST_BYTES

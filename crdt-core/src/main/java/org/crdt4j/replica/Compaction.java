@@ -6,12 +6,12 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 
-/** Drops what all replicas have seen and none needs. */
+/** Drops the metadata that all replicas have seen and none needs. */
 final class Compaction {
 
     private Compaction() {}
 
-    /** Compacts all objects; returns false, and does nothing, if this replica has not seen all that those versions cover. */
+    /** Compacts all objects. Does nothing and returns false if this replica has not seen all events that the versions cover. */
     static boolean run(ReplicaState state, Collection<VersionVector> versions) {
         VersionVector stable = state.version();
         for (VersionVector version : versions) {

@@ -4,7 +4,7 @@ package org.crdt4j.replica;
 import java.math.BigInteger;
 import org.crdt4j.crdt.ValueChange;
 
-/** What the handles of all counters can do. Concurrent changes all count. Thread-safe. */
+/** Base class of the handles of counters. Concurrent changes all count. Thread-safe. */
 public abstract sealed class CounterHandle extends Handle<Long, ValueChange<BigInteger>>
         permits ReplicatedCounter, ReplicatedPnCounter, ReplicatedGrowOnlyCounter, ReplicatedBoundedCounter {
 
@@ -13,7 +13,7 @@ public abstract sealed class CounterHandle extends Handle<Long, ValueChange<BigI
     }
 
     /**
-     * The value.
+     * Returns the value.
      *
      * @return the value now
      * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #bigValue}
@@ -23,26 +23,26 @@ public abstract sealed class CounterHandle extends Handle<Long, ValueChange<BigI
     }
 
     /**
-     * The value, which never wraps.
+     * Returns the value, which never overflows.
      *
-     * @return the value now, however large
+     * @return the current value, of any size
      */
     public abstract BigInteger bigValue();
 
     /**
      * Adds one.
      *
-     * @throws ArithmeticException if what this replica has counted in all would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public final void increment() {
         increment(1);
     }
 
     /**
-     * Adds some.
+     * Adds a number.
      *
-     * @param amount how many; 0 does nothing
-     * @throws ArithmeticException if what this replica has counted in all would not fit into a {@code long}; nothing is counted
+     * @param amount the number to add; 0 does nothing
+     * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public abstract void increment(long amount);
 

@@ -7,42 +7,43 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 
 /**
- * An alarm: a peer has seen the same events as this replica, and holds something else. That cannot be, unless there is a mistake somewhere;
- * as a rule an identity was used again after what it had done was lost. Nothing of either side is dropped: what only one has is put under
- * new events at both, which {@link Replica#onDivergence} describes.
+ * An alarm: a peer has seen the same events as this replica but has different content. This indicates a fault, usually that an identity was
+ * reused after its events were lost. Nothing is dropped: content that only one side has is reissued under new events, see
+ * {@link Replica#onDivergence}.
  *
  * @param peer the other replica
- * @param version what both have seen
- * @param differences the objects that differ, by name; a long list comes in several alarms
+ * @param version the version of both replicas
+ * @param differences the objects that differ, by name; a long list is split over several alarms
  */
 public record Divergence(ReplicaId peer, VersionVector version, List<Difference> differences) {
 
     /**
-     * Keeps a copy.
+     * Copies the list.
      *
      * @param peer the other replica
-     * @param version what both have seen
-     * @param differences the objects that differ, by name; a long list comes in several alarms
+     * @param version the version of both replicas
+     * @param differences the objects that differ, by name; a long list is split over several alarms
      */
     public Divergence {
         differences = List.copyOf(differences);
     }
 
     /**
-     * An object that is not the same at both replicas.
+     * An object that differs between the replicas.
      *
      * @param name its name
-     * @param here what this replica holds
-     * @param there what the peer holds
+     * @param here its state at this replica
+     * @param there its state at the peer
      */
     public record Difference(String name, Side here, Side there) {}
 
     /**
      * One replica's view of an object.
      *
-     * @param object its value and its clock, and from whom it is; after {@code contiguous} stands what this replica has seen
-     * @param fingerprint of what is visible, as 32 hexadecimal digits; equal on both sides if one event stands for different things
-     * @param dots the visible dots that the other side has not; none if the type has no dots
+     * @param object its value, clock and origins; {@code contiguous} refers to the version of this replica
+     * @param fingerprint the fingerprint of the visible content, as 32 hexadecimal digits; equal on both sides if one event stands for
+     * different changes
+     * @param dots the visible dots that the other side lacks; none if the type has no dots
      */
     public record Side(Explanation object, String fingerprint, CausalContext dots) {
 
@@ -53,7 +54,7 @@ public record Divergence(ReplicaId peer, VersionVector version, List<Difference>
     }
 
     /**
-     * All of it on some lines, for people; the form may change.
+     * Returns a readable description on several lines; its form may change.
      *
      * @return the text
      */

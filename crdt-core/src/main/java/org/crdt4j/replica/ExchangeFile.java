@@ -24,15 +24,15 @@ import java.util.zip.CheckedOutputStream;
 import org.crdt4j.error.CorruptDataException;
 
 /**
- * Messages of a replica in a file: the word CRDT4JX and the number of the format, each message after its length, -1, and a CRC32C of all
- * that. Numbers have four bytes, the highest first.
+ * The file format of exported messages: the text CRDT4JX and the format number, each message after its length, -1, and a CRC32C of all
+ * this. Numbers have four bytes, big-endian.
  */
 final class ExchangeFile {
 
     private static final byte[] HEADER = "CRDT4JX\u0001".getBytes(StandardCharsets.US_ASCII);
     private static final int END = -1;
 
-    /** Messages are taken in batches of about this size, so that a disk writes once for many. */
+    /** Messages are received in batches of about this size, so that one disk write covers many. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private ExchangeFile() {}
@@ -73,7 +73,7 @@ final class ExchangeFile {
         return failure;
     }
 
-    /** Lets a replica take the messages, once the whole file has proved intact; returns what it refused of single objects. */
+    /** Verifies the whole file, then passes its messages to a replica. Returns the refusals of single objects. */
     static List<Refusal> read(Path file, ReplicaExchange replica) {
         List<Refusal> refusals = new ArrayList<>();
         List<byte[]> batch = new ArrayList<>();

@@ -19,17 +19,17 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
 
 /**
- * Why an object is as it is at one replica: what it holds, from whom, up to which event of each, and what it waits for. To be read by
- * people, as {@link #toString} puts it, when two replicas seem to differ or an object seems too large.
+ * The state of an object at one replica, for debugging: its value, its origins with their latest events, and what it waits for. Print it
+ * when two replicas seem to differ or an object seems too large.
  *
  * @param name the object's name
  * @param type the name of its type
  * @param value its value as one line of text, cut off after 200 characters
- * @param bytes the size of its encoded state, without compression; what a replica that has nothing of it is sent
- * @param origins by whom it was changed, ascending
- * @param pendingOperations if it is operation-based, operations that came and cannot take effect yet
- * @param missingOperations those that they wait for
- * @param changedWith other objects that were changed with it in one event, as far as that is remembered
+ * @param bytes the size of its encoded state without compression, as sent to a replica that has none of it
+ * @param origins the replicas that have changed it, ascending
+ * @param pendingOperations if it is operation-based, the received operations that cannot be applied yet
+ * @param missingOperations the operations that they wait for
+ * @param changedWith other objects that were changed with it in one event, as far as that is still recorded
  */
 public record Explanation(
         String name,
@@ -44,21 +44,21 @@ public record Explanation(
     private static final int MAX_VALUE_CHARACTERS = 200;
 
     /**
-     * What one replica has to do with an object.
+     * The contribution of one replica to an object.
      *
      * @param replica the replica
-     * @param lastEvent the number of its last event that is reflected on the object: it was made by this replica, or one of its dots
-     *     replaced or removed
-     * @param dots how much of it is still there, 0 also if the type has no dots
-     * @param contiguous up to which event of it all is reflected, on every object
+     * @param lastEvent the number of its last event that is reflected on the object: an update of the object, or one whose dot was replaced
+     * or removed
+     * @param dots the number of its live dots; 0 if the type has no dots
+     * @param contiguous the event up to which all its events are reflected on every object
      */
     public record Origin(ReplicaId replica, long lastEvent, long dots, long contiguous) {
 
         /**
-         * Whether the object is ahead of others: it has an event of this replica, but not all events before that one have come for the
-         * other objects. The next answer of a peer brings them.
+         * Whether the object is ahead of others: it has an event of this origin, but earlier events on other objects are missing. The next
+         * answer of a peer contains them.
          *
-         * @return whether the last event is beyond what is reflected without gaps
+         * @return whether the last event is beyond the version
          */
         public boolean isEarly() {
             return lastEvent > contiguous;
@@ -132,16 +132,16 @@ public record Explanation(
     }
 
     /**
-     * The live dots of all origins together: what the object's metadata grows with.
+     * Returns the number of live dots of all origins, which determines the size of the metadata.
      *
-     * @return their number, 0 if the type has no dots
+     * @return the number, 0 if the type has no dots
      */
     public long dots() {
         return origins.stream().mapToLong(Origin::dots).sum();
     }
 
     /**
-     * All of it on some lines, for people, with control characters as escapes; the form may change.
+     * Returns a readable description on several lines, with control characters escaped; its form may change.
      *
      * @return the text
      */

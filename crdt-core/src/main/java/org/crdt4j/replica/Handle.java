@@ -8,11 +8,11 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.objects.Admission;
 
 /**
- * What all handles share. A handle names an object of a replica; the object is made when it is first changed, and found again when it
- * comes back after a delete. Get one from a {@link Replica}. Thread-safe.
+ * Base class of all handles. A handle refers to an object of a replica by name. The object is created by its first change, and the handle
+ * stays valid if it is deleted and recreated. Get handles from a {@link Replica}. Thread-safe.
  *
- * @param <V> the value, as a listener gets it first
- * @param <C> the reports of what changed
+ * @param <V> the value that a listener receives first
+ * @param <C> the change reports
  */
 public abstract sealed class Handle<V, C>
         permits CounterHandle,
@@ -39,7 +39,7 @@ public abstract sealed class Handle<V, C>
     }
 
     /**
-     * The object's name.
+     * Returns the name of the object.
      *
      * @return the name
      */
@@ -50,7 +50,7 @@ public abstract sealed class Handle<V, C>
     /**
      * Calls a listener with each change, local or from a peer, exactly once and in order.
      *
-     * @param listener takes the changes; called outside of any lock, see {@link ListenerCalls}; if it throws, that is logged and counted and nothing else happens
+     * @param listener receives the changes; called outside of any lock, see {@link ListenerCalls}; exceptions are logged and counted, and have no other effect
      * @return ends it
      */
     public final Subscription onChange(Consumer<? super ObjectChange<C>> listener) {
@@ -58,10 +58,10 @@ public abstract sealed class Handle<V, C>
     }
 
     /**
-     * Has the value reported now, then each change of it, without a gap.
+     * Reports the current value and then each change, without a gap.
      *
-     * @param first takes the present value
-     * @param listener takes the changes after it; both are called outside of any lock
+     * @param first receives the current value
+     * @param listener receives the later changes; both are called outside of any lock
      * @return ends it
      */
     @SuppressWarnings("unchecked")
@@ -70,7 +70,7 @@ public abstract sealed class Handle<V, C>
         return object.onChange(value -> first.accept((V) value), listener);
     }
 
-    /* each subclass says of which type the value of its objects is */
+    /* each subclass determines the type of its value */
     @SuppressWarnings("unchecked")
     final V current() {
         return (V) object.ask(Crdt::value);

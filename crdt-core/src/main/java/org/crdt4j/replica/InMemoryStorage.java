@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A storage that lives as long as the process: for tests, and to move a replica from one object to another. Thread-safe. */
+/** A storage that lasts as long as the process: for tests, and for reopening a replica within a process. Thread-safe. */
 public final class InMemoryStorage implements Storage {
 
     private final List<byte[]> records = new ArrayList<>();
     private byte @Nullable [] snapshot;
     private boolean attached;
 
-    /** An empty storage. */
+    /** Creates an empty storage. */
     public InMemoryStorage() {}
 
     @Override
@@ -47,7 +47,7 @@ public final class InMemoryStorage implements Storage {
         records.clear();
     }
 
-    /** Keeps everything: it can be opened again. */
+    /** Keeps the data, so that the storage can be opened again. */
     @Override
     public synchronized void close() {
         attached = false;

@@ -10,7 +10,7 @@ import org.crdt4j.replica.objects.Assemblies;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
-/** A message of a peer, for which all was done that needs no lock of the replica. */
+/** A received message, after all processing that needs no lock of the replica. */
 final class Incoming {
 
     private final byte[] bytes;
@@ -22,8 +22,8 @@ final class Incoming {
     }
 
     /**
-     * Decodes a message, and unites it with those before it if it is a piece of a large object. What is refused here is refused again, and counted, when
-     * it is received.
+     * Decodes a message, and unites a piece of a large object with the earlier pieces. A message that fails here is refused and counted when it is
+     * received.
      */
     static Incoming of(byte[] bytes, ReplicaState state, ReplicaLock replicaLock) {
         Objects.requireNonNull(bytes, "message");

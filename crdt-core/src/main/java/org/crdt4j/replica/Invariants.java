@@ -6,19 +6,19 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 
-/** What must hold of a replica's representation, as far as one replica can tell. */
+/** The invariants of a replica's representation that one replica can check. */
 final class Invariants {
 
     private Invariants() {}
 
-    /** The events that are reflected on an object, with those that a peer had seen when it dropped the object. */
+    /** Returns the events that are reflected on an object, including those that a peer had seen when it dropped the object. */
     static DotCover reflected(ReplicaState state, String name) {
         return state.find(name)
                 .<DotCover>map(entry -> entry.floor().or(reflectedByClock(state, name)))
                 .orElse(state.received());
     }
 
-    /** The same without the latter. */
+    /** Like {@link #reflected}, without the events from dropping. */
     static DotCover reflectedByClock(ReplicaState state, String name) {
         return state.find(name)
                 .<DotCover>map(entry -> state.received().or(entry.clock().vector()))

@@ -18,12 +18,12 @@ import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 
 /**
- * Puts right what was written while the clock was ahead: peers refuse such times, and with them all that is written later. Guarded by the replica's lock.
+ * Corrects writes that were made while the clock was ahead: peers refuse their times, and so all later writes too. Guarded by the replica's lock.
  */
 final class LateWrites {
 
-    /* The clock goes back to the wall clock, and each write with a time that peers refuse gets a new event with the present time. Its old event may have reached
-     * a peer whose clock was ahead as well, so it must stay what it is. */
+    /* The clock is reset to the wall clock, and each write with a refused time gets a new event with the present time. The old event must stay unchanged,
+     * since it may have reached a peer whose clock was ahead too. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
     private static final int MOST_WRITES_OF_AN_EVENT = 4_096;
@@ -33,11 +33,11 @@ final class LateWrites {
     private final Updates updates;
     private final Supplier<Transaction> transactions;
 
-    /* Operations keep their times, and so do writes of others until these correct them. Looking for more after each change on them would take too long, so
-     * after a search without a find the next one waits. */
+    /* Operations keep their times, and so do the writes of other replicas until their authors correct them. Searching after each change would be too
+     * slow, so an unsuccessful search delays the next one. */
     private static final int LONGEST_PAUSE = 8;
 
-    /* Late writes of others may come after the first search, and set the clock ahead once more. The operator need not hear of each. */
+    /* Future writes of other replicas may arrive after the first search and advance the clock again. Not every case is logged. */
     private static final long SILENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
     private long silentUntil;
@@ -46,7 +46,7 @@ final class LateWrites {
     private int pause;
     private int looks;
 
-    /* whether there may be late writes of others, and how many replicas were retired when they were looked through last */
+    /* whether there may be future writes of other replicas, and the number of retirements at the last search */
     private boolean wasAhead;
     private int retirements;
 
@@ -57,7 +57,7 @@ final class LateWrites {
         this.transactions = transactions;
     }
 
-    /** Looks whether the wall clock was set back, and puts right what has to be. */
+    /** Checks whether the wall clock was set back, and corrects writes if necessary. */
     void look() {
         if (++looks > pause) {
             looks = 0;
@@ -68,7 +68,7 @@ final class LateWrites {
         takeOver();
     }
 
-    /** Does that if a write has found it out. */
+    /** Corrects writes if an update has detected that the clock is ahead. */
     void correct() {
         HybridClock clock = state.clock();
         if (!clock.isAhead() || fruitless) {
@@ -92,7 +92,7 @@ final class LateWrites {
         }
     }
 
-    /* one that was retired here does not put its own late writes right */
+    /* a retired replica does not correct its own writes */
     private void takeOver() {
         if (!wasAhead || state.retirements().size() == retirements) {
             return;
@@ -137,7 +137,7 @@ final class LateWrites {
                 crdt -> crdt instanceof CausalCrdt<?, ?> causal && causal.isLaterThan(latest, this::isMine))) {
             try {
                 writes += correct(entry, latest, most);
-            } catch (LimitExceededException tooLarge) { // nothing was done
+            } catch (LimitExceededException tooLarge) { // nothing was changed
                 if (most == 1) {
                     throw tooLarge;
                 }

@@ -17,16 +17,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which threads call the listeners of a replica, and whether they keep up. Thread-safe.
+ * Controls which threads call the listeners of a replica, and shows whether they keep up. Thread-safe.
  *
  * <ul>
- *   <li>A change that is made here: the thread that makes it, before the mutator returns. If another thread is calling listeners at that moment, the mutator does not wait for it.
- *   <li>A change of a peer: the thread that calls {@link Replica#receive}. A GossipNode has a thread of its own for it, so no listener holds up the network.
+ * <li>A local change: the thread that makes it, before the mutator returns. If another thread is calling listeners at that moment, the mutator does not wait
+ * for it.
+ * <li>A change from a peer: the thread that calls {@link Replica#receive}. A GossipNode uses a separate thread, so that no listener blocks the network.
  *   <li>With a {@link ReplicaBuilder#listenerExecutor}: that executor, for all changes.
  * </ul>
  *
- * <p>Listeners are called one at a time, in the order of the changes. They may read and change objects, and should return soon. If they do not keep up, the changes of an object
- * are merged into one, which leads from what its listeners were told last to what is there; the page docs/listeners.md has the details.
+ * <p>Listeners are called one at a time, in the order of the changes. They may read and change objects, and should return quickly. If they do not keep up, the
+ * changes of an object are merged into one, from the state that they last received to the current one; see docs/listeners.md.
  */
 public final class ListenerCalls {
 
@@ -36,7 +37,7 @@ public final class ListenerCalls {
     private final @Nullable Consumer<Runnable> all;
     private final AtomicReference<@Nullable Consumer<Runnable>> network = new AtomicReference<>();
 
-    /* each push sink has one of its own, so that a slow one does not hold up the others; then that of all listeners */
+    /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners */
     private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
     private volatile @Nullable CallbackQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
@@ -50,10 +51,10 @@ public final class ListenerCalls {
     }
 
     /**
-     * Has an executor call the listeners of changes that come from peers, for code that calls {@link Replica#receive} on a thread of the
-     * network. A GossipNode does this by itself. Nothing changes if the replica has a {@link ReplicaBuilder#listenerExecutor}.
+     * Sets an executor that calls the listeners for changes from peers, for code that calls {@link Replica#receive} on a network thread. A
+     * GossipNode does this itself. Has no effect if the replica has a {@link ReplicaBuilder#listenerExecutor}.
      *
-     * @param executor makes the calls; it has one task at a time
+     * @param executor makes the calls; it gets one task at a time
      * @return ends it
      */
     public Subscription forPeersBy(Executor executor) {
@@ -70,16 +71,16 @@ public final class ListenerCalls {
     }
 
     /**
-     * How many calls of listeners and push sinks have to be made. A number that stays high says that a listener is slow, or does not return.
+     * Returns the number of queued calls of listeners and push sinks. If it stays high, a listener is slow or blocked.
      *
-     * @return the calls that wait now
+     * @return the current number
      */
     public int waiting() {
         return queues.stream().mapToInt(CallbackQueue::size).sum();
     }
 
     /**
-     * How often the changes of an object were merged into one, since its listeners did not keep up.
+     * Returns how often the changes of an object were merged because its listeners did not keep up.
      *
      * @return the number since the replica was opened
      */
@@ -88,7 +89,7 @@ public final class ListenerCalls {
     }
 
     /**
-     * How many pushes, or alarms, were not given to a sink that did not keep up. Peers get these changes when they compare.
+     * Returns the number of pushes and alarms that were dropped because a sink did not keep up. Peers get these changes by anti-entropy.
      *
      * @return the number since the replica was opened
      */
@@ -97,8 +98,7 @@ public final class ListenerCalls {
     }
 
     /**
-     * Waits until the push sinks have got all changes that were made before, for one that is about to be closed. Another thread may be at
-     * it.
+     * Waits until the push sinks have received all earlier changes, which another thread may be delivering. Call it before closing a sink.
      *
      * @param timeout how long to wait
      * @return whether they have
@@ -114,7 +114,7 @@ public final class ListenerCalls {
         return true;
     }
 
-    /** Waits until the listeners have been told of all changes that were made before, or a while. */
+    /** Waits until the listeners have received all earlier changes, or until the timeout. */
     void awaitListeners(Duration timeout) {
         CallbackQueue callbacks = ofListeners;
         try {
@@ -141,7 +141,7 @@ public final class ListenerCalls {
         queues.remove(callbacks);
     }
 
-    /** Those to which something was added since this was asked last. Callers hold the replica's lock. */
+    /** Returns the queues that got new calls since the previous call. Callers hold the replica's lock. */
     List<CallbackQueue> news() {
         List<CallbackQueue> news = List.of();
         for (CallbackQueue callbacks : queues) {

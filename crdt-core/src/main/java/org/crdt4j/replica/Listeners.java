@@ -21,13 +21,13 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.Retirements;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of single objects, and of all objects whose names begin alike. Guarded by the replica's lock; listeners are called through the callback queue, without it. */
+/** The listeners of single objects and of name prefixes. Guarded by the replica's lock; the callback queue calls the listeners without it. */
 final class Listeners {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
-    /* An object is observed only while somebody listens. What a message or an update changes is announced when all of it is in place,
-     * so that every listener sees the version that belongs to the change. */
+    /* An object is only observed while it has listeners. The changes of a message or an update are announced when all are applied, so
+     * that every listener sees the version that belongs to the change. */
 
     private final ReplicaState state;
     private final Object lock;
@@ -40,10 +40,10 @@ final class Listeners {
     private final List<Runnable> pending = new ArrayList<>();
     private boolean local;
 
-    /* who listens to a name, which may not have an object yet, and to which type of object */
+    /* the listeners of a name, which may not have an object yet, and the type that they expect */
     private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
 
-    /* who listens to all objects whose names begin so, whatever they are */
+    /* a listener of all objects with a name prefix, of any type */
     private record Prefixed(String prefix, Recipient<ObjectChange<?>> listener) {
 
         boolean hears(String name) {
@@ -61,7 +61,7 @@ final class Listeners {
         state.visibility().beforeChanges(this::changing);
     }
 
-    /* what is told when all single changes have been */
+    /* the merged changes, which are delivered after all single ones */
     private final class Rest implements CallbackQueue.Merged {
 
         @Override
@@ -78,14 +78,14 @@ final class Listeners {
         }
     }
 
-    /* While there is a backlog, all changes go there: so they are told in order. */
+    /* While there is a backlog, all changes go into it, which preserves their order. */
     private void changing(ObjectEntry<?, ?, ?> entry) {
         if (isAnyHeard() && (!backlog.isEmpty() || callbacks.isFull()) && isHeard(entry)) {
             backlog.remember(entry);
         }
     }
 
-    /* of those who listen now */
+    /* for the current listeners */
     private Runnable callsOf(Backlog.Difference difference) {
         String name = difference.entry().name();
         VersionVector version = state.shortVersion();
@@ -117,7 +117,7 @@ final class Listeners {
         return recipients;
     }
 
-    /* whoever begins to listen is told of later changes only */
+    /* a new listener only receives later changes */
     private void settle(ObjectEntry<?, ?, ?> entry) {
         Backlog.Difference difference = backlog.take(entry);
         if (difference != null) {
@@ -150,7 +150,7 @@ final class Listeners {
         return () -> remove(entry.name(), recipient);
     }
 
-    /** Has a listener told first what is different from what it knows. */
+    /** Subscribes a listener that first receives the difference from the state that it knows. */
     Subscription goOn(ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
         Supplier<List<?>> changes = known.until(entry);
         VersionVector version = state.shortVersion();
@@ -199,7 +199,7 @@ final class Listeners {
         }
     }
 
-    /** Has an object observed if it has listeners. */
+    /** Observes an object if it has listeners. */
     void observe(ObjectEntry<?, ?, ?> entry) {
         entry.crdt().observe(isHeard(entry) ? change -> announce(entry, change) : null);
     }
@@ -230,7 +230,7 @@ final class Listeners {
         });
     }
 
-    /** Announces what has changed, now that it is in place. */
+    /** Announces the changes after they were applied. */
     void flush() {
         if (!pending.isEmpty()) {
             pending.forEach(Runnable::run);
@@ -238,12 +238,12 @@ final class Listeners {
         }
     }
 
-    /** Has code of the application called, later and without the lock. */
+    /** Queues a call of application code, which is made later without the lock. */
     void tell(Recipient<?> recipient, Runnable notice) {
         callbacks.add(call(recipient, notice));
     }
 
-    /** A call of code of the application, which never throws: whatever that code throws is counted and logged. */
+    /** Wraps a call of application code so that it never throws: failures are counted and logged. */
     Runnable call(Recipient<?> recipient, Runnable notice) {
         return () -> {
             try {
@@ -252,7 +252,8 @@ final class Listeners {
                 }
             } catch (
                     Throwable
-                            failure) { // errors too, and checked exceptions, which other languages throw without saying
+                            failure) { // including errors, and checked exceptions, which other JVM languages throw
+                                       // undeclared
                 // so
                 long failures;
                 synchronized (lock) {

@@ -17,7 +17,7 @@ import org.crdt4j.replica.objects.UnreadableEntry;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a replica, as handles reach them: read, changed one at a time or together, listened to. Thread-safe. */
+/** Gives handles access to the objects of a replica: queries, single and atomic updates, and listeners. Thread-safe. */
 final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     private final ReplicaState state;
@@ -68,7 +68,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         return replicaLock.reading(() -> present(object, type).hold(query));
     }
 
-    /* within a transaction, what it has written so far */
+    /* inside a transaction, this includes its writes so far */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> present(
             String object, CrdtType<T, D, C> type) {
         ObjectEntry<T, D, C> written = transaction == null ? null : transaction.find(object, type);
@@ -110,12 +110,12 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         });
     }
 
-    /** Makes one event of what is done to several objects, or nothing. */
+    /** Makes the changes of several objects one event, or changes nothing. */
     void update(Consumer<? super Transaction> changes) {
         update(changes, name -> {});
     }
 
-    /** The same; the names of the objects are checked first. */
+    /** Like the other form, but checks the names of the objects first. */
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
         replicaLock.changing(() -> {
@@ -133,7 +133,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         });
     }
 
-    /** Notes a type that is used here, and reads what could not be read without it. */
+    /** Records a type that is used here, and decodes the objects that were unreadable without it. */
     void know(CrdtType<?, ?, ?> type) {
         if (isNewTo(type) && replicaLock.isOpen()) {
             replicaLock.changing(this::readAll);
@@ -151,7 +151,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         return unreadable.isNewTo(type);
     }
 
-    /** A new transaction. */
+    /** Starts a transaction. */
     Transaction begin() {
         return new Transaction(state, replicaLock.lock, admission(""), this, name -> {});
     }
@@ -165,7 +165,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         return replicaLock.changing(() -> listeners.add(entry(object, type), first, listener));
     }
 
-    /** Goes on with a listener of a replica in whose place this one is: first it is told what is different here. */
+    /** Takes over a listener from the replica that this one replaces. It first receives the difference between the two. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
         Backlog.Differences told =
@@ -186,7 +186,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         return rights.request(counter, BigInteger.valueOf(amount), timeout);
     }
 
-    /** The object, or a new one that becomes part of the replica with its first event. Callers hold the lock. */
+    /** Returns the object, or a new one that is added to the replica with its first event. Callers hold the lock. */
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
             String object, CrdtType<T, D, C> type) {

@@ -4,15 +4,16 @@ package org.crdt4j.replica;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * A change that was made at a replica, for code that writes all of them into a log, see {@link Replica#onLocalEvent}. It has several numbers if its
- * mutators did several things. The next one begins with the next number; if there is a gap, the sink did not keep up, or the replica has taken
- * another identity. What is missing then is in {@link Replica#messagesSince}.
+ * A local change, for code that writes all changes to a log, see {@link Replica#onLocalEvent}. It has several numbers if its mutators created
+ * several dots. The next change starts with the next number. A gap means that the sink did not keep up or that the replica has a new identity;
+ * {@link Replica#messagesSince} then has the missing changes.
  *
  * @param origin the identity under which it was made
  * @param first its first number
- * @param last its last number: the entry of the origin in the version after the change
+ * @param last its last number: the origin's entry in the version after the change
  * @param message the bytes for {@link Replica#receive} of other replicas
- * @param isWhole whether the message has all of the change; if not, it is larger than a message may be, and is in {@link Replica#messagesSince}
+ * @param isWhole whether the message contains the whole change; if not, the change is too large for a message, and {@link Replica#messagesSince}
+ * has it
  */
-@SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record LocalEvent(ReplicaId origin, long first, long last, byte[] message, boolean isWhole) {}

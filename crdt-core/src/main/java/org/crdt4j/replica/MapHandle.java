@@ -7,11 +7,11 @@ import java.util.function.BiConsumer;
 import org.crdt4j.crdt.MapChange;
 
 /**
- * What the handles of all maps can do. Thread-safe.
+ * Base class of the handles of maps. Thread-safe.
  *
  * @param <K> the keys
  * @param <V> the values, as they are read
- * @param <C> the reports of what changed in a value
+ * @param <C> the change reports of a value
  */
 public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapChange<K, C>>
         permits ReplicatedMap, ReplicatedExpiringMap, ReplicatedCounterMap, ReplicatedMultiMap, ReplicatedMapOf {
@@ -21,17 +21,17 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
     }
 
     /**
-     * The map as it changes, for code that takes a {@link Map}.
+     * Returns a live view, for code that takes a {@link Map}.
      *
-     * @return a read-only live view; its keys, its values and its entries are those of the moment in which they are asked for
+     * @return a read-only view; its key set, values and entry set are snapshots
      */
     public abstract Map<K, V> view();
 
     /**
-     * Whether a key is there.
+     * Returns whether a key is present.
      *
      * @param key the key
-     * @return whether it is, now
+     * @return whether it is
      */
     public boolean containsKey(Object key) {
         return view().containsKey(Objects.requireNonNull(key, "key"));
@@ -50,18 +50,18 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
     }
 
     /**
-     * Whether there are no keys.
+     * Returns whether the map is empty.
      *
-     * @return whether that is so now
+     * @return whether it has no elements
      */
     public final boolean isEmpty() {
         return view().isEmpty();
     }
 
     /**
-     * Goes through the entries as they are now.
+     * Iterates over a snapshot of the entries.
      *
-     * @param action takes each key with its value; what it changes in the map does not show in this iteration
+     * @param action receives each key and value; its changes to the map do not affect this iteration
      */
     public final void forEach(BiConsumer<? super K, ? super V> action) {
         current().forEach(action);

@@ -11,10 +11,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A map as it changes, to be read only; its keys, its values and its entries are those of the moment in which they are asked for, so
- * that whoever goes through them sees the map as it was then.
- */
+/** A read-only live view of a map. Its key set, values and entry set are snapshots, so an iteration sees one consistent state. */
 final class MapView<K, V> extends AbstractMap<K, V> {
 
     private final Function<Object, Optional<V>> values;

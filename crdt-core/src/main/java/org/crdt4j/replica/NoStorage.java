@@ -4,7 +4,7 @@ package org.crdt4j.replica;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps nothing. */
+/** A storage that stores nothing. */
 enum NoStorage implements Storage {
     INSTANCE;
 
@@ -20,12 +20,12 @@ enum NoStorage implements Storage {
 
     @Override
     public void append(byte[] record) {
-        // there is nowhere to keep it
+        // nothing is stored
     }
 
     @Override
     public void replaceBy(byte[] snapshot) {
-        // there is nowhere to keep it
+        // nothing is stored
     }
 
     @Override

@@ -10,29 +10,29 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.objects.Admission;
 import org.jspecify.annotations.Nullable;
 
-/** How a handle reaches its object: in the replica, or in a transaction of it. */
+/** The access of a handle to its object: in the replica, or in a transaction. */
 interface ObjectAccess {
 
-    /** Asks one object something, by code of this library that neither waits nor looks at anything else. */
+    /** Runs a query of this library, which neither blocks nor reads other objects. */
     default <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
         return read(object, type, query);
     }
 
-    /** Asks an object something, by whatever code, which may read other objects as well. */
+    /** Runs an arbitrary query, which may read other objects too. */
     <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query);
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators);
 
-    /** The same, by mutators of which it is known that the event will be short, and can be sent. */
+    /** Runs mutators whose event is known to be short and sendable. */
     default <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
         update(object, type, mutators);
     }
 
-    /** The same, by code of an application, whose values are checked. */
+    /** Runs mutators of the application, and checks their values. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
             String object, CrdtType<T, D, C> type, Consumer<? super T> mutators);
 
@@ -44,13 +44,13 @@ interface ObjectAccess {
             @Nullable Consumer<Object> first,
             Consumer<ObjectChange<Object>> listener);
 
-    /** What values have to fulfil that are put into an object. */
+    /** Returns the checks for values that are put into an object. */
     Admission admission(String object);
 
-    /** Refuses what has to be an event of its own, if this is a transaction. */
+    /** Throws in a transaction, for changes that must be an event of their own. */
     void checkSingle();
 
-    /** Waits for rights of a bounded counter, which a transaction cannot. */
+    /** Waits for rights of a bounded counter; not possible in a transaction. */
     default boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
         throw new IllegalStateException(
                 "within an update nothing can be waited for: call requestRights before update(tx -> ...)");

@@ -6,10 +6,10 @@ import org.crdt4j.causality.VersionVector;
 /**
  * A change of a replicated object.
  *
- * @param <C> what the object's type reports
+ * @param <C> the change report of the object's type
  * @param name the object's name
  * @param change the exact difference
- * @param local whether it was made at this replica; otherwise it came from a peer
- * @param version what this replica had seen when the change was complete
+ * @param local whether it was made at this replica, not received from a peer
+ * @param version this replica's version after the change
  */
 public record ObjectChange<C>(String name, C change, boolean local, VersionVector version) {}

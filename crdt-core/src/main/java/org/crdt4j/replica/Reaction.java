@@ -10,40 +10,40 @@ import org.crdt4j.replica.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from a message.
+ * The result of handling a message.
  *
- * @param grew whether the message was a fresh event that is news here, though it may have to wait for another one: the same bytes are worth passing
- *     on to other peers
- * @param replies messages for the sender of the message; each is made when it is asked for, so a long answer takes no memory
- * @param lacks whether something is missing here that the sender has. After a fresh event: one of its origin before it has not come; it is
- * late or was lost, and a digest to the sender brings it. After a digest: the replies request it. If you already wait for the answer of
- * another peer, you can leave them out and send this peer a digest later
- * @param unseen how many events that are here the sender has not seen, if the message says what it has seen
+ * @param grew whether the message was a pushed event that is new here, even if it has to wait for another one; the same bytes should then be
+ * forwarded to other peers
+ * @param replies messages for the sender; they are created on demand, so a long answer takes no memory
+ * @param lacks whether the sender has something that is missing here. After a pushed event: an earlier event of its origin is late or lost, and a
+ * digest to the sender fetches it. After a digest: the replies request it. If you are already waiting for the answer of another peer, you can skip
+ * them and send this peer a digest later
+ * @param unseen the number of local events that the sender has not seen, if the message contains its version
  */
 public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, OptionalLong unseen) {
 
-    /** What has become of a message. */
+    /** The outcome of receiving a message. */
     public enum Outcome {
-        /** All that it brought is in place, or was before. */
+        /** All its content is applied, now or earlier. */
         APPLIED,
 
-        /** Some of it takes effect only when something has come that was made before it. It may have to be received again then. */
+        /** Part of it waits for an earlier event, and may have to be received again after that. */
         WAITING,
 
-        /** Some of it was refused, see {@link Reaction#refusals}. */
+        /** Part of it was refused, see {@link Reaction#refusals}. */
         REFUSED
     }
 
     /**
-     * What two replicas had seen when a message was received.
+     * The versions of both replicas when a message was received.
      *
-     * @param here what this replica had seen
-     * @param sender what the sender had seen when it made the message
+     * @param here the version of this replica
+     * @param sender the sender's version when it created the message
      */
     public record Seen(VersionVector here, VersionVector sender) {
 
         /**
-         * What the sender lacked.
+         * Returns how many events the sender lacked.
          *
          * @return the number of events that this replica had seen and the sender had not
          */
@@ -55,20 +55,20 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
     }
 
     /**
-     * A reaction to a message that does not say what its sender has seen.
+     * Creates the reaction to a message without the sender's version.
      *
-     * @param grew whether the message was a fresh event that is new here
+     * @param grew whether the message was a pushed event that is new here
      * @param replies messages for the sender of the message
-     * @param lacks whether something is missing here that the sender has
+     * @param lacks whether the sender has something that is missing here
      */
     public Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks) {
         this(grew, replies, lacks, OptionalLong.empty());
     }
 
     /**
-     * A reaction to a message after which nothing is known to be missing.
+     * Creates the reaction to a message after which nothing is known to be missing.
      *
-     * @param grew whether the message was a fresh event that is new here
+     * @param grew whether the message was a pushed event that is new here
      * @param replies messages for the sender of the message
      */
     public Reaction(boolean grew, Iterator<byte[]> replies) {
@@ -76,22 +76,22 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
     }
 
     /**
-     * What was not taken of a message of which the rest was taken: it comes again with a later answer. A message of which nothing was taken
-     * is refused by an exception instead.
+     * Returns the refused parts of a message whose other parts were accepted. They arrive again with a later answer. If a whole message is
+     * refused, an exception is thrown instead.
      *
-     * <p>Objects whose type or values are not registered here are not among these. They are taken, and can be read as soon as that is
+     * <p>Objects whose type or values are not registered here are not refused. They are kept, and become readable once these are
      * registered; see {@link Replica#explain}.
      *
-     * @return the refusals, as a rule none
+     * @return the refusals, usually none
      */
     public List<Refusal> refusals() {
         return replies instanceof Replies replying ? replying.refusals : List.of();
     }
 
     /**
-     * What has become of the message. For those who read messages from a log, and have to know up to where all of them are in place.
+     * Returns the outcome, for code that reads messages from a log and must know up to where all are applied.
      *
-     * @return the outcome; a message of which nothing was taken is refused by an exception instead
+     * @return the outcome; if a whole message is refused, an exception is thrown instead
      */
     public Outcome outcome() {
         if (!(replies instanceof Replies replying)) {
@@ -101,15 +101,15 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
     }
 
     /**
-     * What {@link #unseen} was counted from.
+     * Returns the versions from which {@link #unseen} was computed.
      *
-     * @return the versions of both replicas, if the message says what its sender had seen
+     * @return the versions of both replicas, if the message contains the sender's
      */
     public Optional<Seen> seen() {
         return replies instanceof Replies replying ? Optional.ofNullable(replying.seen) : Optional.empty();
     }
 
-    /** The response to a message of which some parts were refused. */
+    /** Creates the reaction to a message, with its refused parts. */
     static Reaction of(Response response, List<Refusal> refusals) {
         VersionVector here = response.here();
         VersionVector sender = response.sender();

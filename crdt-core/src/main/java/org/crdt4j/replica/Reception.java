@@ -12,7 +12,7 @@ import org.crdt4j.replica.protocol.Replies;
 import org.crdt4j.replica.protocol.Response;
 import org.crdt4j.replica.protocol.Synchronizer;
 
-/** Takes the messages of peers, and has the storage keep what comes of them. Guarded by the replica's lock. */
+/** Receives the messages of peers and stores their results. Guarded by the replica's lock. */
 final class Reception {
 
     private final ReplicaState state;
@@ -46,7 +46,7 @@ final class Reception {
         this.counters = counters;
     }
 
-    /** Takes one message; counts it if it is refused. */
+    /** Receives one message, and counts it if it is refused. */
     Reaction receive(Incoming message) {
         try {
             return receiveNow(message);
@@ -56,7 +56,7 @@ final class Reception {
         }
     }
 
-    /** Takes messages up to the first that is refused; throws if that is the first of all. */
+    /** Receives messages up to the first refused one; throws if that is the first in the list. */
     List<Reaction> receiveAll(List<Incoming> messages) {
         List<Reaction> reactions = new ArrayList<>();
         for (Incoming message : messages) {
@@ -64,7 +64,7 @@ final class Reception {
                 reactions.add(receiveNow(message));
             } catch (CrdtException refusal) {
                 if (!reactions.isEmpty()) {
-                    return reactions; // it is refused once more, and counted, when it comes first
+                    return reactions; // it is refused again, and counted, when it is first in the list
                 }
                 counters.refused(refusal);
                 throw refusal;

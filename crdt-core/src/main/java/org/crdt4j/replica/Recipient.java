@@ -4,8 +4,8 @@ package org.crdt4j.replica;
 import java.util.function.Consumer;
 
 /**
- * Somebody else's code that is told something until its subscription is closed; what is still on the way to it then is dropped. Two
- * subscriptions of the same code are two recipients. Thread-safe.
+ * Application code that receives calls until its subscription is closed; queued calls are then dropped. Two subscriptions of the same code
+ * are two recipients. Thread-safe.
  */
 final class Recipient<T> {
 

@@ -28,17 +28,14 @@ import org.crdt4j.replica.protocol.Comparison;
 import org.crdt4j.replica.protocol.Replies;
 import org.crdt4j.replica.protocol.Response;
 
-/**
- * Compares objects with those of a peer that has seen the same events and has something else, raises the alarm, and unites both sides.
- * Guarded by the replica's lock.
- */
+/** Compares objects with those of a diverged peer, raises the alarm, and merges both sides. Guarded by the replica's lock. */
 final class Reconciliation implements Comparison {
 
-    /* A normal answer would make it worse: what the peer has seen and has not got counts as removed, on both sides. So here everything is
-     * compared by content, and what only one has gets new events, which spread like any others. One of the two makes them, or a counter
-     * would count twice. Both hear the alarm: who compares first sends its own objects back before anything changes (round 2), and if
-     * the other one is not to make the events, that one sends its own once more (round 3). Whatever happens meanwhile makes the versions
-     * unequal; then all of this is over, and begins anew if there is still a difference when they are equal again. */
+    /* A normal answer would lose data: on both sides, what the peer has seen but lacks counts as removed. So all objects are compared by
+     * content, and content that only one side has gets new events, which spread as usual. Only one replica creates them, or a counter
+     * would count twice. Both raise the alarm: the first to compare sends its own objects back before anything changes (round 2), and if
+     * the other is not the one to create the events, it sends its objects again (round 3). Any change in the meantime makes the versions
+     * differ and ends the comparison; it restarts if the contents still differ when the versions are equal again. */
 
     private static final int LAST_ROUND = 3;
 
@@ -75,8 +72,8 @@ final class Reconciliation implements Comparison {
     }
 
     /**
-     * Whether a difference is to be looked into: comparing reads everything that both hold, so a difference that stays is looked into
-     * the first, the second, the fourth time, and so on.
+     * Whether to examine a difference. A comparison reads all objects, so a lasting difference is examined the first, second, fourth time,
+     * and so on.
      */
     @Override
     public boolean isDue(Fingerprint mine, Fingerprint theirs) {
@@ -89,7 +86,7 @@ final class Reconciliation implements Comparison {
         return Long.bitCount(repetitions) == 1;
     }
 
-    /* a counter marks its resets by numbers below 1, which are no events */
+    /* a counter marks its resets with numbers below 1, which are not events */
     private static CausalContext visibleDots(ObjectEntry<?, ?, ?> entry) {
         MutableCausalContext dots = new MutableCausalContext();
         entry.forEachVisibleDot((origin, counter) -> {
@@ -100,7 +97,7 @@ final class Reconciliation implements Comparison {
         return dots.snapshot();
     }
 
-    /* an object that knows what the peer has seen of it, and nothing that was received here */
+    /* creates an object that has seen what the peer has seen, and none of the events received here */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepareTheirs(
             String name, CrdtType<T, D, C> type) {
         ReplicaContext surroundings = ReplicaContext.of(state.id(), state.clock(), () -> 0L);
@@ -111,7 +108,7 @@ final class Reconciliation implements Comparison {
         return peerSaw.equals(state.version()) && state.isSettled();
     }
 
-    /** The peer says what it has in a range of names. */
+    /** Handles the peer's fingerprint of a range of names. */
     @Override
     public Response receive(Message.RangeDigest digest) {
         Message.Range range = digest.range();
@@ -120,7 +117,7 @@ final class Reconciliation implements Comparison {
         return differs ? Response.replying(List.of(replies.rangePull(range))) : Response.NOTHING;
     }
 
-    /** The peer sends all of its objects in a range of names. */
+    /** Handles the peer's objects in a range of names. */
     @Override
     public Response receive(Message.RangeRows message) {
         Message.Range range = message.range();
@@ -178,7 +175,7 @@ final class Reconciliation implements Comparison {
         }
     }
 
-    /* the object as the peer has it */
+    /* returns the peer's state of the object */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> theirs(
             Message.Row row, CrdtType<T, D, C> type) {
         if (!type.name().equals(row.type())) {
@@ -212,7 +209,7 @@ final class Reconciliation implements Comparison {
                 alone);
     }
 
-    /* Whoever made the events in question, for it can be only one; if neither or both did, the lesser one. */
+    /* The author of the events in question does the merge; if that is neither or both, the replica with the lesser identity. */
     private boolean isToUnite(ReplicaId peer, List<Divergence.Difference> differences) {
         MutableCausalContext disputed = new MutableCausalContext();
         differences.forEach(difference -> {

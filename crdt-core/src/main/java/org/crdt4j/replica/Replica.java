@@ -38,8 +38,8 @@ import org.crdt4j.replica.protocol.Synchronizer;
 import org.crdt4j.replica.protocol.UnreadableObjects;
 
 /**
- * A replica: named objects that can be changed here at any time, and that become equal to those of all other replicas when messages
- * get through. This is where to start; {@link ReplicaObjects} lists the kinds of objects.
+ * A replica: named objects that can be changed locally at any time, and that converge with those of all other replicas when messages get
+ * through. Start here; {@link ReplicaObjects} lists the kinds of objects.
  *
  * <pre>{@code
  * Replica replica = Replica.builder("eu").open();
@@ -47,23 +47,23 @@ import org.crdt4j.replica.protocol.UnreadableObjects;
  * tags.add("new");
  * }</pre>
  *
- * <p>Replicas exchange messages over any transport: send the result of {@link #digest} to a peer at intervals, pass what a peer sends to
- * {@link #receive}, and send the replies back. Messages can be lost, duplicated, late and out of order. {@link #onPush} gives new changes
- * at once. The module crdt-net does all this over sockets.
+ * <p>Replicas exchange messages over any transport: send the result of {@link #digest} to a peer at intervals, pass its messages to
+ * {@link #receive}, and send the replies back. Messages can be lost, duplicated, delayed and reordered. {@link #onPush} provides new
+ * changes immediately. The module crdt-net does all this over sockets.
  *
- * <p>Thread-safe. Changes are made one after another. The methods of handles that read do not wait for them, unless this very object is
- * being changed. While a large state of a peer is merged into a set or a map, they read it as it was before. Objects that were changed
- * together are seen together, and a thread sees its own writes.
+ * <p>Thread-safe. Changes are made one at a time. Reads through handles only wait for a change of the same object. While a large state of a
+ * peer is merged into a set or a map, they see its previous state. Objects that were changed together become visible together, and a thread
+ * sees its own writes.
  *
- * <p>Three kinds of reads wait for all changes: your own code in {@link ReplicatedObject#read}, which can look at several objects at one
- * moment; reads within {@link #update}; and reads of the whole replica, such as {@link #version}, {@link #names} and {@link #stats}.
- * Listeners and push sinks are called without a lock, in the order of the changes; {@link ListenerCalls} says by which thread.
+ * <p>Three kinds of reads wait for all changes: your own code in {@link ReplicatedObject#read}, which can read several objects
+ * consistently; reads inside {@link #update}; and reads of the whole replica, such as {@link #version}, {@link #names} and {@link #stats}.
+ * Listeners and push sinks are called without a lock, in the order of the changes; {@link ListenerCalls} says on which thread.
  */
 public final class Replica implements ReplicaObjects, ReplicaExchange, AutoCloseable {
 
-    /* One lock guards state, counters and pending; only readers of single objects do without it, see Visibility. What has to be told to
-     * others goes through the callback queue, after the lock is released. An event is stored before it is in the callback queue, and the storage is forced,
-     * without the lock, before the callback queue or any message tells of the event. */
+    /* One lock guards the state and the counters; only readers of single objects do not take it, see Visibility. Application code is called through the
+     * callback queue, after the lock is released. An event is stored before its calls are queued, and the storage is forced, without the lock, before
+     * any call or message publishes the event. */
 
     private final String name;
     private final ReplicaLock replicaLock;
@@ -126,24 +126,24 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Prepares a replica.
+     * Returns a builder for a replica.
      *
-     * @param name a name for people, without control characters; it need not be unique
+     * @param name a display name without control characters; it need not be unique
      * @return a builder
      */
     public static ReplicaBuilder builder(String name) {
         return new ReplicaBuilder(name);
     }
 
-    /** {@return the name for people} */
+    /** {@return the display name} */
     public String name() {
         return name;
     }
 
     /**
-     * The identity, which no other replica has. A replica takes a new one and keeps all its data when it learns that it was {@linkplain
-     * #retire retired}, or that another replica uses the same identity, unless it has made events since it was opened. {@link
-     * ReplicaStats#identities} counts that.
+     * Returns the unique identity. A replica takes a new one, and keeps all its data, when it learns that it was {@linkplain #retire
+     * retired}, or that another replica uses the same identity, unless it has made events since it was opened.
+     * {@link ReplicaStats#identities} counts these changes.
      *
      * @return the identity
      */
@@ -161,7 +161,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * The names of the objects that are not empty.
+     * Returns the names of the objects that are not empty.
      *
      * @return the names, sorted
      */
@@ -174,7 +174,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Changes several objects as one event: here and at every replica it is seen whole or not at all.
+     * Changes several objects as one event, which every replica sees completely or not at all.
      *
      * <pre>{@code
      * replica.update(tx -> {
@@ -183,21 +183,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * });
      * }</pre>
      *
-     * <p>The handles of {@code tx} read what was written before in the same update; other threads see it when it is complete. If the code
-     * throws, or a value cannot be sent, nothing has changed. A peer takes the event whole, from a push or from an answer,
-     * but for the exceptions in docs/sync-protocol.md. Objects that are changed are copied once, so this costs more than an update of one
-     * object if they are large.
+     * <p>The handles of {@code tx} see the earlier writes of the same update; other threads see them when it is complete. If the code
+     * throws or a value cannot be sent, nothing changes. Peers apply the event atomically, from a push or an answer, with the exceptions in
+     * docs/sync-protocol.md. Each changed object is copied once, so for large objects this costs more than a single update.
      *
-     * @param changes changes objects that it gets from the transaction; the replica itself it may only read
-     * @throws IllegalStateException within an update or a query, and if the replica is closed
-     * @throws LimitExceededException if all changes together are larger than a message may be; nothing was done
+     * @param changes changes objects that it gets from the transaction; it may only read the replica itself
+     * @throws IllegalStateException inside an update or a query, or if the replica is closed
+     * @throws LimitExceededException if all changes together are too large for a message; nothing is changed
      */
     public void update(Consumer<? super Transaction> changes) {
         objects.update(changes);
     }
 
     /**
-     * As {@link #update}, with a result: what was read or decided within the update.
+     * Like {@link #update}, and returns a result, such as a value that was read inside the update.
      *
      * <pre>{@code
      * long left = replica.updateAndGet(tx -> {
@@ -207,7 +206,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * }</pre>
      *
      * @param <R> the result
-     * @param changes changes objects that it gets from the transaction, and returns the result, not an object of the transaction
+     * @param changes changes objects that it gets from the transaction, and returns the result, which must not be one of these objects
      * @return the result
      */
     public <R> R updateAndGet(Function<? super Transaction, ? extends R> changes) {
@@ -217,8 +216,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * The events that this replica has received or made, on all objects. After a change, send it as {@linkplain VersionVector#toText text}
-     * to another service, which can {@link #await} the change there.
+     * Returns the events that this replica has received or made, on all objects. After a change, send it as
+     * {@linkplain VersionVector#toText text} to another service, which can {@link #await} the change there.
      *
      * @return the version
      */
@@ -241,8 +240,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * A message that says what this replica has. Send it to a peer at intervals: that alone brings every change to every replica. Drops
-     * objects that have been empty for longer than the retention.
+     * Returns a message that summarises this replica's state. Sending it to a peer at intervals is enough to bring every change to every
+     * replica. Also drops objects that have been empty for longer than the retention.
      *
      * @return the message
      */
@@ -258,11 +257,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Takes any message of a peer.
+     * Receives any message of a peer.
      *
      * @param message the bytes
-     * @return the replies for that peer, and whether to pass the message on
-     * @throws CrdtException if the message is refused; nothing was changed
+     * @return the replies for that peer, and whether to forward the message
+     * @throws CrdtException if the message is refused; nothing is changed
      */
     public Reaction receive(byte[] message) {
         Incoming opened = Incoming.of(message, state, replicaLock);
@@ -318,10 +317,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * replica.onChange("cart/", change -> System.out.println(change.name() + " " + change.change()));
      * }</pre>
      *
-     * <p>Beginning and ending it takes time for each such object that is there.
+     * <p>Subscribing and unsubscribing take time for each existing object with the prefix.
      *
-     * @param prefix how the names begin; empty for all objects
-     * @param listener takes the changes; called outside of any lock; if it throws, that is counted and nothing else happens
+     * @param prefix the prefix of the names; empty for all objects
+     * @param listener receives the changes; called outside of any lock; exceptions are counted and have no other effect
      * @return ends it
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
@@ -329,11 +328,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * The same, and first reports the present values, without a gap before the changes.
+     * Reports the current values of the objects with a prefix and then each change, without a gap.
      *
-     * @param prefix how the names begin; empty for all objects
-     * @param first takes the present values by name, sorted, without empty objects
-     * @param listener takes the changes after them; both are called outside of any lock
+     * @param prefix the prefix of the names; empty for all objects
+     * @param first receives the current values by name, sorted, without empty objects
+     * @param listener receives the later changes; both are called outside of any lock
      * @return ends it
      */
     public Subscription onChange(
@@ -348,23 +347,22 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Stores the whole state as a snapshot, which replaces the records of single events. The replica does this by itself when they have
-     * grown; each update then writes a portion. This method writes all of it at once; other threads can change the replica between two
-     * portions.
+     * Stores the whole state as a snapshot, which replaces the records of single events. The replica does this automatically when the
+     * records have grown, a portion with each update. This method writes all of it; other threads can change the replica between portions.
      *
-     * @throws org.crdt4j.error.LimitExceededException if the storage takes snapshots only whole, and it would be larger than 2 GiB;
-     *     the records stay
+     * @throws org.crdt4j.error.LimitExceededException if the storage only accepts whole snapshots and this one would exceed 2 GiB; the
+     * records stay
      */
     public void checkpoint() {
         boolean complete = false;
         while (!complete) {
             complete = advanceCheckpoint();
-            journal.force(); // lets a storage write what it has taken, while no other thread waits for this one
+            journal.force(); // lets the storage write the portion while no other thread waits for this one
         }
         journal.settle();
     }
 
-    /** Makes a portion of a snapshot; returns whether it is complete. */
+    /** Writes a portion of a snapshot; returns whether it is complete. */
     boolean advanceCheckpoint() {
         journal.workAll();
         synchronized (lock) {
@@ -377,7 +375,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         listeners.observe(entry);
     }
 
-    /* whether it was due */
+    /* returns whether it was due */
     private boolean checkpointIfDue() {
         lateWrites.correct();
         return journal.advanceIfDue(state, counters, true);
@@ -386,8 +384,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /**
      * Makes all objects smaller by dropping data that no replica needs any more, such as the tombstones of removed map keys.
      *
-     * @param versions the {@link #version} of <em>every</em> replica there is, none left out
-     * @return whether it was done: not before this replica has seen all that those versions cover
+     * @param versions the {@link #version} of <em>every</em> existing replica
+     * @return whether it was done; false until this replica has seen all events that those versions cover
      */
     public boolean compact(Collection<VersionVector> versions) {
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
@@ -398,13 +396,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Retires a replica that is gone for good, and its incarnations before: it leaves the versions. No other replica has to agree or to be
-     * reachable. Nothing that it has made is lost or counts twice, even if it comes late.
+     * Retires a permanently lost replica and its earlier incarnations, which removes them from the versions. No other replica has to agree
+     * or be reachable. None of its changes is lost or counted twice, even if it arrives late.
      *
-     * <p>If it is back after all, nothing is lost either. It is refused under its old identity ({@link
-     * org.crdt4j.error.StaleReplicaException}), takes a new one with the next answer, and goes on with all its data.
+     * <p>If the replica returns, nothing is lost either. It is refused under its old identity
+     * ({@link org.crdt4j.error.StaleReplicaException}), takes a new one with the next answer, and continues with all its data.
      *
-     * @param gone the replica; nothing happens if there is nothing of it in the version
+     * @param gone the replica; nothing happens if it is not in the version
      * @throws IllegalArgumentException if it is this replica
      */
     public void retire(ReplicaId gone) {
@@ -415,19 +413,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         });
     }
 
-    /** {@return how its identity goes on in another replica when this one ends, if it has no storage} */
+    /** {@return the means to pass the identity of a replica without storage to another one when it ends} */
     public Succession succession() {
         return retirement.succession();
     }
 
-    /** {@return what this replica has counted until now} */
+    /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
         synchronized (lock) {
             return ReplicaStats.of(counters, state, waiters.count(), journal.hasFailed());
         }
     }
 
-    /** {@return the objects that cannot be read here until a class or type is registered, with what is missing; they are kept and passed on} */
+    /** {@return the objects that cannot be read until a class or type is registered, with what is missing; they are kept and forwarded} */
     public List<Refusal> unreadable() {
         synchronized (lock) {
             return state.unreadable().values().stream()
@@ -436,25 +434,25 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         }
     }
 
-    /** {@return which threads call the listeners, and whether they keep up} */
+    /** {@return the threads that call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
         return replicaLock.calls;
     }
 
     /**
-     * Why the storage has failed, if it has. The replica can still be read, but changes nothing, takes no message and makes none until it is opened
-     * again.
+     * Returns why the storage has failed, if it has. The replica can then still be read, but makes no changes and neither receives nor creates
+     * messages until it is reopened.
      *
-     * @return the reason; empty as long as all is well
+     * @return the reason; empty if the storage has not failed
      */
     public Optional<String> storageFailure() {
         return journal.failure();
     }
 
     /**
-     * The progress of this replica while it receives many objects from a peer, because it is new or was away for long.
+     * Returns the progress while this replica receives many objects from a peer, because it is new or was offline for long.
      *
-     * @return how many objects have come of how many; empty if no more than a thousand are on their way
+     * @return the received and expected objects; empty if at most a thousand are in transit
      */
     public Optional<CatchUp> catchUp() {
         synchronized (lock) {
@@ -467,7 +465,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * encoding the whole object.
      *
      * @param name the object
-     * @return the explanation; empty if this replica has no event on such an object, or has dropped it since it was empty for long
+     * @return the explanation; empty if this replica has no event on the object, or has dropped it after the retention
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
@@ -475,7 +473,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 () -> state.find(name).filter(ObjectEntry::isUsed).map(entry -> Explanation.of(entry, state)));
     }
 
-    /** Closes the storage. Handles can still be read. Closing twice does no harm. */
+    /** Closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
         replicaLock.close(() -> {
@@ -484,12 +482,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         });
     }
 
-    /** What is here; for tests. */
+    /** Returns the state, for tests. */
     ReplicaState state() {
         return state;
     }
 
-    /** Checks what must hold of the representation; for tests. */
+    /** Checks the invariants of the representation, for tests. */
     void checkInvariants() {
         synchronized (lock) {
             Invariants.check(state);

@@ -22,7 +22,7 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares a {@link Replica}; see {@link Replica#builder}. */
+/** Builds a {@link Replica}; see {@link Replica#builder}. */
 public final class ReplicaBuilder {
 
     final String name;
@@ -57,7 +57,7 @@ public final class ReplicaBuilder {
      * ReplicaId#nextIncarnation a later incarnation} of it, which keeps all the data and numbers its events from 1. Use that if the storage
      * can be a copy that was not recognised.
      *
-     * @param newId an identity that no other replica has, and that was never used by a replica that forgot something
+     * @param newId an identity that no other replica has, and that was never used by a replica that lost events
      * @return this builder
      */
     public ReplicaBuilder id(ReplicaId newId) {
@@ -66,8 +66,8 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets how values are encoded; needed for values of own classes. With one that is {@linkplain Codec#compressed() compressed}, so are
-     * the messages of this replica and what it stores; other replicas need not do the same.
+     * Sets the codec, which is needed for values of your own classes. If it is {@linkplain Codec#compressed() compressed}, so are this
+     * replica's messages and stored data; other replicas need not do the same.
      *
      * @param newCodec the codec; all replicas need the same registrations
      * @return this builder
@@ -78,7 +78,7 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Makes a type of your own known, or a map of one.
+     * Registers a type of your own, or a map of one.
      *
      * @param type the type
      * @return this builder
@@ -89,9 +89,9 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets where the replica keeps its data. By default it lives as long as its process.
+     * Sets the storage of the replica. By default the data is only in memory.
      *
-     * @param newStorage the storage, which belongs to this replica from then on
+     * @param newStorage the storage, which then belongs to this replica
      * @return this builder
      */
     public ReplicaBuilder storage(Storage newStorage) {
@@ -100,7 +100,7 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets the wall clock; the system's unless set.
+     * Sets the wall clock; by default the system clock.
      *
      * @param newTime the clock
      * @return this builder
@@ -111,10 +111,10 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets the monotonic clock by which leases run out, see {@link org.crdt4j.map.ExpiringMap}; {@link System#nanoTime} unless set, which
-     * stands still while the machine is suspended.
+     * Sets the monotonic clock by which leases expire, see {@link org.crdt4j.map.ExpiringMap}. The default is {@link System#nanoTime},
+     * which stops while the machine is suspended.
      *
-     * @param newTicker the clock, in nanoseconds since any moment; it never goes back
+     * @param newTicker the clock, in nanoseconds since any fixed time; it must never go back
      * @return this builder
      */
     public ReplicaBuilder ticker(LongSupplier newTicker) {
@@ -127,7 +127,7 @@ public final class ReplicaBuilder {
      * listenerExecutor(SwingUtilities::invokeLater)}. Mutators then return without waiting for listeners. By default the thread that makes
      * a change calls its listeners, see {@link ListenerCalls}.
      *
-     * @param newListenerExecutor makes the calls; it has one task at a time, so listeners are called one after another also by a pool
+     * @param newListenerExecutor makes the calls; it gets one task at a time, so even a pool calls listeners sequentially
      * @return this builder
      */
     public ReplicaBuilder listenerExecutor(Executor newListenerExecutor) {
@@ -136,7 +136,7 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets where new identities are drawn from, for simulations that are to repeat; the system's secure randomness unless set.
+     * Sets the source of new identities, for reproducible simulations. The default is the system's secure random generator.
      *
      * @param newRandom the source; no two replicas may draw the same identities
      * @return this builder
@@ -148,8 +148,8 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets how far ahead of the wall clock a peer's timestamp may be, 60 s unless set. A larger limit is no remedy for a clock that is wrong: a
-     * write from the future wins over all others until its time has come. Set the clock right instead.
+     * Sets how far ahead of the wall clock a peer's timestamp may be, 60 s by default. A larger limit does not fix a wrong clock: a write from
+     * the future wins against all others until that time. Correct the clock instead.
      *
      * @param newMaxSkew the limit
      * @return this builder
@@ -160,8 +160,8 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets how long an empty object is kept, one hour by default. With a peer that was away for longer, the replica compares all names; no
-     * data is lost.
+     * Sets how long an empty object is kept, one hour by default. With a peer that was offline for longer, the replica compares all names;
+     * no data is lost.
      *
      * @param newRetention the time
      * @return this builder
@@ -213,12 +213,12 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Opens the replica, with what its storage has. If that fails, the storage is closed.
+     * Opens the replica and restores the content of its storage. If that fails, the storage is closed.
      *
      * @return the replica
-     * @throws CrdtException if what is stored is damaged
-     * @throws IllegalArgumentException if the storage is that of another identity, see {@link #id}
-     * @throws IllegalStateException if the storage belongs to another replica already, which goes on undisturbed
+     * @throws CrdtException if the stored data is damaged
+     * @throws IllegalArgumentException if the storage belongs to another identity, see {@link #id}
+     * @throws IllegalStateException if another replica is using the storage; that replica is not affected
      */
     public Replica open() {
         storage.attach();

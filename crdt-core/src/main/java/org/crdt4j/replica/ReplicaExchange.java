@@ -12,88 +12,88 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
 
 /**
- * How changes get from one replica to another without a node, by messages over any transport or by files, and how to wait for them. Part
- * of {@link Replica}.
+ * Exchanges changes between replicas without a node, by messages over any transport or by files, and waits for them. Part of
+ * {@link Replica}.
  */
 public sealed interface ReplicaExchange permits Replica {
 
     /**
-     * Takes several messages of peers, one after another. That is faster than one call for each if the storage is a disk, which is then
-     * told to write once for all of them.
+     * Receives several messages of peers in order. With a storage on disk this is faster than one call for each, since the disk is forced
+     * only once.
      *
-     * @param messages the bytes of each
-     * @return the reactions to the messages, in the same order; if one of them is refused, to those before it
-     * @throws CrdtException if the first message is refused; nothing was changed
+     * @param messages the bytes of each message
+     * @return the reactions in the same order; if a message is refused, only those before it
+     * @throws CrdtException if the first message is refused; nothing is changed
      */
     List<Reaction> receiveAll(List<byte[]> messages);
 
     /**
-     * What a peer lacks, as messages for any transport: for a queue, a file, the body of a response.
+     * Returns what a peer lacks, as messages for any transport, such as a queue, a file or an HTTP response.
      *
      * @param seen the peer's {@link Replica#version}
-     * @return messages for the peer's {@link Replica#receive}; when it has taken all of them, it has all that this replica has now
+     * @return messages for the peer's {@link Replica#receive}; after receiving all of them, it has all that this replica has now
      */
     List<byte[]> deltasSince(VersionVector seen);
 
     /**
-     * As {@link #deltasSince}, one message at a time. Others can change the replica between two messages, and not all of them are in memory at once.
+     * Like {@link #deltasSince}, one message at a time, so that not all are in memory at once. Other threads can change the replica between messages.
      *
      * @param seen the peer's {@link Replica#version}
-     * @return messages for the peer's {@link Replica#receive}, each made when it is asked for; when it has taken all of them, it has at least all that
-     *     this replica has now
+     * @return messages for the peer's {@link Replica#receive}, created on demand; after receiving all of them, it has at least all that this replica
+     * has now
      */
     Iterator<byte[]> messagesSince(VersionVector seen);
 
     /**
-     * Calls a sink with a message for each change that is made here, to be sent to all peers. If one is lost, {@link Replica#digest} brings
-     * the change later.
+     * Calls a sink with a message for each local change, to be sent to all peers. If one is lost, {@link Replica#digest} repairs that
+     * later.
      *
-     * @param sink takes the bytes; called outside of any lock
+     * @param sink receives the bytes; called outside of any lock
      * @return ends it
      */
     Subscription onPush(Consumer<byte[]> sink);
 
     /**
-     * As {@link #onPush}, with the numbers of the changes, for a log that must not lose any.
+     * Like {@link #onPush}, with the event numbers, for a log that must not lose any change.
      *
-     * @param sink takes the changes, in their order; called outside of any lock
+     * @param sink receives the changes in order; called outside of any lock
      * @return ends it
      */
     Subscription onLocalEvent(Consumer<? super LocalEvent> sink);
 
     /**
-     * Raises the alarm when a peer has seen the same events as this replica and holds something else. That cannot be unless something went
-     * wrong, as when an identity was used again after its state was lost. Both replicas are told. Then one of them puts all that differs under
-     * new events, so that what was visible on one side is visible on both; docs/sync-protocol.md has the details.
+     * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as an
+     * identity that was reused after its state was lost. Both replicas are notified. One of them then reissues all that differs under new
+     * events, so that what was visible on one side is visible on both; see docs/sync-protocol.md.
      *
-     * @param listener takes the alarm; called outside of any lock; if it throws, that is counted and nothing else happens
+     * @param listener receives the alarm; called outside of any lock; exceptions are counted and have no other effect
      * @return ends it
      */
     Subscription onDivergence(Consumer<? super Divergence> listener);
 
     /**
-     * Writes everything that this replica has into a file, for {@link #importFrom} of another replica. Neither has to be reachable for the
-     * other. The file is not encrypted. All of its content is in memory while it is written.
+     * Writes the whole state of this replica to a file, for {@link #importFrom} of another replica. The two need no connection. The file is
+     * not encrypted, and all its content is in memory while it is written.
      *
      * <pre>{@code
      * eu.exportTo(Path.of("eu.crdt"));
      * us.importFrom(Path.of("eu.crdt"));
      * }</pre>
      *
-     * @param file where to write; a file that is there is replaced when the new one is complete
-     * @throws UncheckedIOException if it cannot be written; a file that was there stays as it was
+     * @param file the file; an existing one is replaced when the new one is complete
+     * @throws UncheckedIOException if it cannot be written; an existing file is unchanged
      */
     default void exportTo(Path file) {
         ExchangeFile.write(file, deltasSince(VersionVector.empty()));
     }
 
     /**
-     * Merges what another replica has written by {@link #exportTo}. Nothing that is here is lost, and doing it twice changes nothing.
+     * Merges a file that another replica has written with {@link #exportTo}. No local data is lost, and importing twice changes nothing.
      *
      * @param file the file
-     * @return what could not be taken of single objects, as a rule nothing; all the rest was
-     * @throws org.crdt4j.error.CorruptDataException if the file is not such an export, or damaged or cut off; nothing was changed
-     * @throws CrdtException if a message in it is refused, as one of a newer version may be; messages before it were taken
+     * @return the refusals of single objects, usually none; everything else was merged
+     * @throws org.crdt4j.error.CorruptDataException if the file is not an export, or is damaged or truncated; nothing is changed
+     * @throws CrdtException if a message in it is refused, for example one of a newer release; the earlier messages were merged
      * @throws UncheckedIOException if it cannot be read
      */
     default List<Refusal> importFrom(Path file) {
@@ -101,8 +101,8 @@ public sealed interface ReplicaExchange permits Replica {
     }
 
     /**
-     * Waits until this replica has seen what another one had seen. A user can then read at one service what she has just written at
-     * another, and never something older than what she has read.
+     * Waits until this replica has seen all events of a version. A user can then read at one service what they have just written at
+     * another, and never reads something older than before.
      *
      * <pre>{@code
      * orders.add("o-17");
@@ -111,25 +111,25 @@ public sealed interface ReplicaExchange permits Replica {
      * boolean seen = us.await(VersionVector.parse(request.getHeader("X-Version")), Duration.ofSeconds(1)); // at another
      * }</pre>
      *
-     * <p>Waits only, and sends no request. What is read afterwards has all of it, or is later. No lock is held meanwhile, but a listener
-     * that waits holds up the other listeners.
+     * <p>This method only waits, and sends no request. Later reads include at least these events. It holds no lock, but a listener that
+     * waits blocks the other listeners.
      *
      * @param version the {@link Replica#version} of the other replica
-     * @param timeout how long to wait; zero or less to ask only
-     * @return whether it was seen in time; if not, what can be read may be older
+     * @param timeout how long to wait; zero or less only checks
+     * @return whether the events arrived in time; if not, reads may return older data
      * @throws InterruptedException if the thread was interrupted
-     * @throws IllegalStateException if the replica is closed before it has seen that; and within a query or an update, unless it has
+     * @throws IllegalStateException if the events have not arrived, and the replica is closed or this is called inside a query or an update
      */
     boolean await(VersionVector version, Duration timeout) throws InterruptedException;
 
     /**
-     * As {@link #await}, without a thread that waits.
+     * Like {@link #await}, without blocking a thread.
      *
      * @param version the {@link Replica#version} of the other replica
-     * @param timeout how long to wait; zero or less to ask only
-     * @return completes with whether it was seen in time, on a thread of the common pool; with an {@link IllegalStateException} if the
-     *     replica is closed before
-     * @throws IllegalStateException if the replica is closed, and within a query or an update, unless it has seen that
+     * @param timeout how long to wait; zero or less only checks
+     * @return a future that completes on a thread of the common pool with whether the events arrived in time, or with an
+     * {@link IllegalStateException} if the replica is closed first
+     * @throws IllegalStateException if the events have not arrived, and the replica is closed or this is called inside a query or an update
      */
     CompletableFuture<Boolean> awaitAsync(VersionVector version, Duration timeout);
 }

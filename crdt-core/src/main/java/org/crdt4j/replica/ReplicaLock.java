@@ -7,8 +7,8 @@ import org.crdt4j.replica.journal.Journal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way into a replica for whatever changes it: one at a time, only while it is open, and never from within a query or an update.
- * What has to be told to others is told when the lock is released.
+ * The lock for all changes of a replica: one at a time, only while the replica is open, and never from inside a query or an update.
+ * Callbacks are delivered after the lock is released.
  */
 final class ReplicaLock {
 
@@ -17,7 +17,7 @@ final class ReplicaLock {
     private final String name;
     private final Journal journal;
 
-    /* Whose thread is in. Written with the lock; read without it, since no thread but the one that is in can find itself here. */
+    /* The thread that holds the lock. Written under the lock; read without it, since a thread only checks whether it is itself. */
     private @Nullable Thread inside;
 
     private boolean busy;
@@ -29,7 +29,7 @@ final class ReplicaLock {
         this.calls = calls;
     }
 
-    /** Notes whether application code runs that must do nothing but read. */
+    /** Records whether application code is running that may only read. */
     void setBusy(boolean isBusy) {
         busy = isBusy;
     }
@@ -38,14 +38,14 @@ final class ReplicaLock {
         return busy;
     }
 
-    /** Whether the replica can be changed by a thread that is not at it already. */
+    /** Whether a thread that does not already hold the lock can change the replica. */
     boolean isOpen() {
         synchronized (lock) {
             return !closed && !journal.hasFailed() && !busy;
         }
     }
 
-    /** Whether the thread that asks is at the replica already, to change or to read. Needs no lock. */
+    /** Whether the calling thread is already inside a change or a query. Needs no lock. */
     boolean isInside() {
         return inside == Thread.currentThread();
     }
@@ -55,7 +55,7 @@ final class ReplicaLock {
         return changing(action, false);
     }
 
-    /* What is done within an update or a query is refused, and calls nothing, for there the lock is still held. */
+    /* Inside an update or a query, the action is refused and nothing is called, since the lock is still held. */
     <R> R changing(Supplier<R> action, boolean fromPeer) {
         List<CallbackQueue> told = List.of();
         R result;
@@ -78,7 +78,7 @@ final class ReplicaLock {
         return result;
     }
 
-    /** Lets application code run that must do nothing but read. */
+    /** Runs application code that may only read. */
     <R> R reading(Supplier<R> query) {
         synchronized (lock) {
             boolean within = busy;

@@ -45,71 +45,72 @@ import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.DistinctCount;
 
 /**
- * The objects of a replica, by their names: one method for each kind. The same name must mean the same kind at all replicas. Handles
- * are thread-safe; it does not matter how many there are of one object.
+ * The objects of a replica by name, with one method for each kind. A name must have the same kind at all replicas. Handles are thread-safe,
+ * and an object can have any number of them.
  */
 public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjects {
 
     /**
-     * An object of any type, for what the other methods have no handle for.
+     * Returns an object of any type, for types without a method of their own.
      *
      * @param <T> its live object
      * @param <D> its deltas
-     * @param <C> its reports of what changed
+     * @param <C> its change reports
      * @param object its name
      * @param type its type; the same name must have the same type at all replicas
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     <T extends Crdt<D, C>, D extends Delta<D>, C> ReplicatedObject<T, D, C> object(
             String object, CrdtType<T, D, C> type);
 
     /**
-     * A counter that can be reset and deleted, and goes up and down. Without resets {@link #pnCounter} is cheaper, and for a counter under each key there is {@link
-     * #counterMap}.
+     * Returns a counter that goes up and down and can be reset and deleted. Without resets, {@link #pnCounter} is cheaper. For a counter per key, use
+     * {@link #counterMap}.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedCounter counter(String object) {
         return new ReplicatedCounter(object(object, ResettableCounter.type()));
     }
 
     /**
-     * A counter that goes up and down, and can be neither reset nor deleted: the cheapest.
+     * Returns a counter that goes up and down and cannot be reset or deleted. It is the cheapest.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedPnCounter pnCounter(String object) {
         return new ReplicatedPnCounter(object(object, PnCounter.type()));
     }
 
     /**
-     * A counter that only grows.
+     * Returns a counter that only grows.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedGrowOnlyCounter growOnlyCounter(String object) {
         return new ReplicatedGrowOnlyCounter(object(object, GrowOnlyCounter.type()));
     }
 
     /**
-     * A counter that never falls below 0: who takes away needs rights, which come from adding.
+     * Returns a counter that never falls below 0. A decrement needs rights, which increments create.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedBoundedCounter boundedCounter(String object) {
         return new ReplicatedBoundedCounter(object(object, BoundedCounter.type()));
     }
 
     /**
-     * A set in which adding wins over concurrent removing; see {@link AddWinsSet}. For elements with quantities take a {@link #counterMap}.
+     * Returns a set in which an add wins against a concurrent remove; see {@link AddWinsSet}. For elements with quantities, use a
+     * {@link #counterMap}.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedSet<E> set(String object) {
         return new ReplicatedSet<>(
@@ -123,12 +124,12 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A set in which removing wins over concurrent adding; see {@link RemoveWinsSet}. What it remembers of removed elements is dropped by
-     * {@link RemoveWinsSet#forgetRemoves}, in an update of {@link #object} with the same name.
+     * Returns a set in which a remove wins against a concurrent add; see {@link RemoveWinsSet}. To drop the tombstones of removed elements,
+     * call {@link RemoveWinsSet#forgetRemoves} in an update of {@link #object} with the same name.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedSet<E> removeWinsSet(String object) {
         return new ReplicatedSet<>(
@@ -142,12 +143,12 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A set in which the newest add or remove of an element wins; see {@link LastWriterWinsSet}. For events that carry their own times use
-     * {@link #object}.
+     * Returns a set in which the newest add or remove of an element wins; see {@link LastWriterWinsSet}. For events that carry their own
+     * times, use {@link #object}.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedSet<E> lastWriterWinsSet(String object) {
         return new ReplicatedSet<>(
@@ -161,11 +162,11 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A set to which a removed element never returns; see {@link TwoPhaseSet}.
+     * Returns a set in which a removed element can never be added again; see {@link TwoPhaseSet}.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedSet<E> twoPhaseSet(String object) {
         return new ReplicatedSet<>(
@@ -179,21 +180,21 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A set from which nothing is removed.
+     * Returns a set that only grows.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedGrowOnlySet<E> growOnlySet(String object) {
         return new ReplicatedGrowOnlySet<>(object(object, GrowOnlySet.<E>type()));
     }
 
     /**
-     * A flag in which enabling wins over concurrent disabling; see {@link EnableWinsFlag}.
+     * Returns a flag in which an enable wins against a concurrent disable; see {@link EnableWinsFlag}.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedFlag flag(String object) {
         return new ReplicatedFlag(
@@ -201,10 +202,10 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A flag in which disabling wins over concurrent enabling; see {@link DisableWinsFlag}.
+     * Returns a flag in which a disable wins against a concurrent enable; see {@link DisableWinsFlag}.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedFlag disableWinsFlag(String object) {
         return new ReplicatedFlag(
@@ -212,140 +213,140 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A flag that goes on once and stays on.
+     * Returns a flag that can be turned on once and then stays on.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedGrowOnlyFlag growOnlyFlag(String object) {
         return new ReplicatedGrowOnlyFlag(object(object, GrowOnlyFlag.type()));
     }
 
     /**
-     * A register in which the newest write wins.
+     * Returns a register in which the newest write wins.
      *
      * @param <V> the value
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <V> ReplicatedRegister<V> register(String object) {
         return new ReplicatedRegister<>(object(object, LastWriterWinsRegister.<V>type()));
     }
 
     /**
-     * A register that keeps all concurrent values.
+     * Returns a register that keeps all concurrent values.
      *
      * @param <V> the value
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <V> ReplicatedMultiValueRegister<V> multiValueRegister(String object) {
         return new ReplicatedMultiValueRegister<>(object(object, MultiValueRegister.<V>type()));
     }
 
     /**
-     * A register that keeps the greatest value; see {@link MaxRegister}.
+     * Returns a register that keeps the greatest value; see {@link MaxRegister}.
      *
      * @param <V> the value
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <V extends Comparable<? super V>> ReplicatedExtremeRegister<V> maxRegister(String object) {
         return new ReplicatedExtremeRegister<>(object(object, MaxRegister.<V>type()));
     }
 
     /**
-     * A register that keeps the least value; see {@link MinRegister}.
+     * Returns a register that keeps the least value; see {@link MinRegister}.
      *
      * @param <V> the value
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <V extends Comparable<? super V>> ReplicatedExtremeRegister<V> minRegister(String object) {
         return new ReplicatedExtremeRegister<>(object(object, MinRegister.<V>type()));
     }
 
     /**
-     * A register that goes through stages and never back. A replica takes messages about such registers from when it first has a handle
-     * of one of their kind, or if {@link StageRegister#of} was given to {@link ReplicaBuilder#type}.
+     * Returns a register that moves through stages and never back. A replica can read such registers once it has a handle of that kind, or
+     * if {@link StageRegister#of} was passed to {@link ReplicaBuilder#type}.
      *
      * @param object its name
-     * @param kind what goes through the stages, for instance {@code payment}; the same at all replicas
+     * @param kind the name of the kind, for instance {@code payment}; the same at all replicas
      * @param stages the stages of that kind, the same at all replicas
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedStageRegister stageRegister(String object, String kind, Stages stages) {
         return new ReplicatedStageRegister(object(object, StageRegister.of(kind, stages)));
     }
 
     /**
-     * Something that is pending until enough of its participants have confirmed it.
+     * Returns a set of confirmations that is pending until enough participants have confirmed.
      *
      * @param <P> the participants
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <P> ReplicatedConfirmationSet<P> confirmationSet(String object) {
         return new ReplicatedConfirmationSet<>(object(object, ConfirmationSet.<P>type()));
     }
 
     /**
-     * A map in which the newest write of a key wins.
+     * Returns a map in which the newest write of a key wins.
      *
      * @param <K> the keys
      * @param <V> the values
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <K, V> ReplicatedMap<K, V> map(String object) {
         return new ReplicatedMap<>(object(object, LastWriterWinsMap.<K, V>type()));
     }
 
     /**
-     * A map whose entries expire when their key has been silent for its lease.
+     * Returns a map whose entries expire unless they are renewed within their lease.
      *
      * @param <K> the keys
      * @param <V> the values
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <K, V> ReplicatedExpiringMap<K, V> expiringMap(String object) {
         return new ReplicatedExpiringMap<>(object(object, ExpiringMap.<K, V>type()));
     }
 
     /**
-     * A map from keys to sets of values, in which putting wins over concurrent removing.
+     * Returns a map from keys to sets of values, in which a put wins against a concurrent remove.
      *
      * @param <K> the keys
      * @param <V> the values
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <K, V> ReplicatedMultiMap<K, V> multiMap(String object) {
         return new ReplicatedMultiMap<>(object(object, MultiMap.<K, V>type()));
     }
 
     /**
-     * A counter for each key: a cart with quantities, votes by candidate.
+     * Returns a map with a counter for each key, such as a cart with quantities or votes by candidate.
      *
      * @param <K> the keys
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <K> ReplicatedCounterMap<K> counterMap(String object) {
         return new ReplicatedCounterMap<>(object(object, CounterMap.<K>type()));
     }
 
     /**
-     * A map that has a replicated child under each key, for instance {@code mapOf("carts", AddWinsSet.<String>type())}.
+     * Returns a map with a replicated child under each key, for instance {@code mapOf("carts", AddWinsSet.<String>type())}.
      *
      * @param <K> the keys
      * @param <T> the children
-     * @param <S> how a child keeps its events; nothing to care about
-     * @param <C> the report of what changed in a child
+     * @param <S> the dot store of a child; it is inferred
+     * @param <C> the change reports of a child
      * @param object its name
-     * @param childType the type of the children: any that has dots
-     * @return a handle; nothing is made until it is used
+     * @param childType the type of the children: any causal type
+     * @return a handle; the object is not created until it is used
      */
     default <K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C> ReplicatedMapOf<K, T, C> mapOf(
             String object, CausalType<T, S, C> childType) {
@@ -353,121 +354,123 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     }
 
     /**
-     * A tree of named fields, each of its own kind, by path and from Java records.
+     * Returns a tree of named fields, each of its own kind, accessed by path or as Java records.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedDocument document(String object) {
         return new ReplicatedDocument(object(object, Document.type()));
     }
 
     /**
-     * A text that several people edit at once.
+     * Returns a text that several users can edit concurrently.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedText text(String object) {
         return new ReplicatedText(object(object, Text.type()));
     }
 
     /**
-     * A list that several people edit at once. For elements that are moved take a {@link #movableList}: two moves of one element double it here.
+     * Returns a list that several users can edit concurrently. To move elements, use a {@link #movableList}: here, two concurrent moves of an
+     * element duplicate it.
      *
      * @param <E> the elements
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedList<E> list(String object) {
         return new ReplicatedList<>(object(object, Sequence.<E>type()));
     }
 
     /**
-     * A text whose parts have marks, such as bold, links and comments, and that several people edit at once.
+     * Returns a text with marks, such as bold, links and comments, that several users can edit concurrently.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedRichText richText(String object) {
         return new ReplicatedRichText(object(object, RichText.type()));
     }
 
     /**
-     * A list whose items can be moved and set while others do the same, as tasks on a board.
+     * Returns a list whose items can be moved and set concurrently, such as tasks on a board.
      *
      * @param <E> the values
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedMovableList<E> movableList(String object) {
         return new ReplicatedMovableList<>(object(object, MovableList.<E>type()));
     }
 
     /**
-     * A log in which every post stands once, after what it answers, in the same order at every replica.
+     * Returns a log that contains every post once, after the posts that it answers, in the same order at every replica.
      *
-     * @param <E> what is posted
+     * @param <E> the posted items
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <E> ReplicatedLog<E> causalLog(String object) {
         return new ReplicatedLog<>(object(object, CausalLog.<E>type()));
     }
 
     /**
-     * A stock that can be oversold, and the ledger that says which reservations it serves.
+     * Returns a stock that can be oversold, with a ledger that decides which reservations are served.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedReservations reservations(String object) {
         return new ReplicatedReservations(object(object, Reservations.type()));
     }
 
     /**
-     * A count of about how many different elements there were, with a standard error of 1.2 %. Needs the library hash4j.
+     * Returns an estimate of the number of different elements, with a standard error of 1.2 %. Needs the library hash4j.
      *
      * @param object its name
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedDistinctCount distinctCount(String object) {
         return new ReplicatedDistinctCount(object(object, DistinctCount.type()));
     }
 
     /**
-     * A count of about how many different elements there were. Needs the library hash4j.
+     * Returns an estimate of the number of different elements. Needs the library hash4j.
      *
      * @param object its name
      * @param precision see {@link DistinctCount#type(int)}; the same at all replicas
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedDistinctCount distinctCount(String object, int precision) {
         return new ReplicatedDistinctCount(object(object, DistinctCount.type(precision)));
     }
 
     /**
-     * A filter that tells whether an element was perhaps added. Needs the library hash4j.
+     * Returns a filter that tells whether an element was possibly added. Needs the library hash4j.
      *
      * @param object its name
-     * @param expectedInsertions how many different elements it is made for, see {@link BloomFilter#type}; the same at all replicas
-     * @param falsePositiveRate which part of others is then found too; the same at all replicas
-     * @return a handle; nothing is made until it is used
+     * @param expectedInsertions the number of different elements that it is sized for, see {@link BloomFilter#type}; the same at all
+     * replicas
+     * @param falsePositiveRate the rate of false positives at that size; the same at all replicas
+     * @return a handle; the object is not created until it is used
      */
     default ReplicatedBloomFilter bloomFilter(String object, long expectedInsertions, double falsePositiveRate) {
         return new ReplicatedBloomFilter(object(object, BloomFilter.type(expectedInsertions, falsePositiveRate)));
     }
 
     /**
-     * An object of an operation-based type, for instance {@code operations("folders", MovableTree.type())}.
+     * Returns an object of an operation-based type, for instance {@code operations("folders", MovableTree.type())}.
      *
      * @param <T> the live objects of the type
      * @param <O> its operations
-     * @param <S> its states; nothing to care about
-     * @param <C> its reports of what changed
+     * @param <S> its states; they are inferred
+     * @param <C> its change reports
      * @param object its name
      * @param type the operation-based type
-     * @return a handle; nothing is made until it is used
+     * @return a handle; the object is not created until it is used
      */
     default <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> ReplicatedOperations<T, O, C> operations(
             String object, OpType<T, O, S> type) {

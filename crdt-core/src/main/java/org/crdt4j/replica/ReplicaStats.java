@@ -11,28 +11,27 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnencodableObjects;
 
 /**
- * What a replica has counted since it was opened.
+ * The statistics of a replica since it was opened.
  *
  * @param objects objects that it knows
  * @param localEvents events that it has made
- * @param pushesApplied fresh events of others that it has applied
- * @param holes fresh events, and parts of objects, that came before others on which they build: events wait for these, parts come again
+ * @param pushesApplied pushed events of other replicas that it has applied
+ * @param holes pushed events and parts of objects that arrived before their dependencies; the events wait, the parts are sent again
  * @param rowsJoined rows of answers and scans that it has joined
- * @param answersCompleted answers and scans that it has joined whole, after which its version could grow
+ * @param answersCompleted answers and scans that it has joined completely, after which its version could grow
  * @param scansCompleted the scans among them
- * @param divergences times that a peer of the same version had another content: each is a mistake somewhere
+ * @param divergences how often a peer with the same version had different content; each case indicates a fault
  * @param collected empty objects that it has dropped
- * @param refused refused messages and rows, and objects that could not be sent or kept whole, by the name of the refusal; {@code
- *     StorageFailure} stands there once if the storage has failed, see {@link #hasStorageFailed}
- * @param listenerFailures listeners that threw
- * @param pendingOperations operations that came and cannot take effect yet, since others did not come
- * @param missingOperations those others; if this does not go back to 0, something is lost
+ * @param refused refused messages and rows, and objects that could not be sent or stored completely, by exception name;
+ * {@code StorageFailure} is counted once if the storage has failed, see {@link #hasStorageFailed}
+ * @param listenerFailures listener calls that threw an exception
+ * @param pendingOperations received operations that cannot be applied yet because others are missing
+ * @param missingOperations those missing operations; if this does not return to 0, something is lost
  * @param waiting threads in {@link Replica#await}
- * @param linkedGroups groups of objects that were changed together and therefore travel together; at most 65,536 are remembered
- * @param identities times that this replica has taken a new identity, because it had been retired, or another acted under
- *     the one before
- * @param behind by replica, how many numbers of its events the peer had that told its version last, and this replica had not; what
- *     this replica lacks comes when it pulls, so a number that stays says that answers do not get through
+ * @param linkedGroups groups of objects that were changed together and so are sent together; at most 65,536 are recorded
+ * @param identities how often this replica has taken a new identity, because it was retired or another replica used the previous one
+ * @param behind for each origin, how many events this replica lacks compared with the latest version received from a peer; a number that
+ * stays means that answers do not get through
  */
 public record ReplicaStats(
         int objects,
@@ -56,8 +55,8 @@ public record ReplicaStats(
     private static final String STORAGE_FAILURE = "StorageFailure";
 
     /**
-     * Whether the storage has failed. Then the replica refuses everything until it is opened again; {@link Replica#storageFailure} has the
-     * reason.
+     * Returns whether the storage has failed. The replica then refuses all changes until it is reopened; {@link Replica#storageFailure} has
+     * the reason.
      *
      * @return whether it has
      */
@@ -65,7 +64,7 @@ public record ReplicaStats(
         return refused.containsKey(STORAGE_FAILURE);
     }
 
-    /** What was counted until now. */
+    /** Returns the current statistics. */
     static ReplicaStats of(ReplicaCounters counters, ReplicaState state, int waiting, boolean hasStorageFailed) {
         long pending = 0;
         long missing = 0;

@@ -7,7 +7,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.sketch.BloomFilter;
 import org.crdt4j.sketch.Marks;
 
-/** A handle of a filter that tells whether an element was perhaps added. Thread-safe. See {@link BloomFilter}. */
+/** A handle of a filter that tells whether an element was possibly added. Thread-safe. See {@link BloomFilter}. */
 public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
 
     ReplicatedBloomFilter(ReplicatedObject<BloomFilter, Marks, ValueChange<Long>> object) {
@@ -15,10 +15,10 @@ public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
     }
 
     /**
-     * Whether a text was perhaps added.
+     * Returns whether a text was possibly added.
      *
      * @param element the text
-     * @return false if it certainly was not, as far as is known here
+     * @return false if this replica has certainly not seen it added
      */
     public boolean mightContain(String element) {
         Objects.requireNonNull(element, "element");
@@ -26,20 +26,20 @@ public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
     }
 
     /**
-     * Whether a number was perhaps added.
+     * Returns whether a number was possibly added.
      *
      * @param element the number
-     * @return false if it certainly was not, as far as is known here
+     * @return false if this replica has certainly not seen it added
      */
     public boolean mightContain(long element) {
         return object().<Boolean>read(filter -> filter.mightContain(element));
     }
 
     /**
-     * Whether an identifier was perhaps added.
+     * Returns whether an identifier was possibly added.
      *
      * @param element the identifier
-     * @return false if it certainly was not, as far as is known here
+     * @return false if this replica has certainly not seen it added
      */
     public boolean mightContain(UUID element) {
         Objects.requireNonNull(element, "element");
@@ -47,10 +47,10 @@ public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
     }
 
     /**
-     * Whether some bytes were perhaps added.
+     * Returns whether a byte array was possibly added.
      *
      * @param element the bytes
-     * @return false if they certainly were not, as far as is known here
+     * @return false if this replica has certainly not seen it added
      */
     public boolean mightContain(byte[] element) {
         Objects.requireNonNull(element, "element");
@@ -58,7 +58,7 @@ public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
     }
 
     /**
-     * Which part of what was not added is found all the same, with as many elements as there are now.
+     * Returns the rate of false positives for the current number of elements.
      *
      * @return the expected rate, from 0 to 1
      */

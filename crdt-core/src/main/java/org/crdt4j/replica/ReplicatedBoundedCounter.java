@@ -11,9 +11,9 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
 
 /**
- * A handle of a counter that never falls below 0: stock, a budget, free seats. A replica that adds gets as many rights to take away, and can
- * transfer them. Beyond its own rights a decrement is refused at once, without network traffic; {@link #requestRights} gets more rights from
- * other replicas. Thread-safe. See {@link BoundedCounter}.
+ * A handle of a counter that never falls below 0: stock, a budget, free seats. An increment gives the replica the same number of rights to
+ * decrement, which it can transfer. A decrement beyond its own rights is refused immediately, without network traffic;
+ * {@link #requestRights} gets more rights from other replicas. Thread-safe. See {@link BoundedCounter}.
  */
 public final class ReplicatedBoundedCounter extends CounterHandle {
 
@@ -30,11 +30,11 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
     }
 
     /**
-     * Adds some, with as many rights for this replica.
+     * Adds a number, and gives this replica as many rights.
      *
-     * @param amount how many, 0 or more; 0 does nothing
+     * @param amount the number to add, 0 or more; 0 does nothing
      * @throws IllegalArgumentException if the amount is negative
-     * @throws ArithmeticException if what this replica has added in all would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's total increments would not fit into a {@code long}; the counter is then unchanged
      */
     @Override
     public void increment(long amount) {
@@ -42,28 +42,28 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
     }
 
     /**
-     * Takes one away.
+     * Subtracts one.
      *
-     * @throws InsufficientRightsException if this replica has no right left; nothing is counted
+     * @throws InsufficientRightsException if this replica has no rights left; the counter is then unchanged
      */
     public void decrement() {
         decrement(1);
     }
 
     /**
-     * Takes some away, and uses up as many rights.
+     * Subtracts a number, and uses up as many rights.
      *
-     * @param amount how many, 0 or more; 0 does nothing
+     * @param amount the number to add, 0 or more; 0 does nothing
      * @throws IllegalArgumentException if the amount is negative
-     * @throws InsufficientRightsException if this replica has not as many rights; nothing is counted
-     * @throws ArithmeticException if what this replica has taken away in all would not fit into a {@code long}; nothing is counted
+     * @throws InsufficientRightsException if this replica has too few rights; the counter is then unchanged
+     * @throws ArithmeticException if this replica's total decrements would not fit into a {@code long}; the counter is then unchanged
      */
     public void decrement(long amount) {
         object.update(counter -> counter.decrement(amount));
     }
 
     /**
-     * Makes sure that this replica has some rights: asks other replicas for what is lacking, those with the most first, and waits for their transfers.
+     * Ensures that this replica has a number of rights: requests the missing ones from other replicas, the richest first, and waits for their transfers.
      *
      * <pre>{@code
      * if (stock.requestRights(3, Duration.ofSeconds(2))) {
@@ -71,14 +71,14 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
      * }
      * }</pre>
      *
-     * <p>Another thread may use the rights first, so {@link #decrement(long)} can still refuse. The replicas must be connected; replicas of releases before
-     * this method do not answer, and then the next ones are asked.
+     * <p>Another thread may use the rights first, so {@link #decrement(long)} can still refuse. The replicas must be connected. Replicas of releases
+     * without this method do not answer, and the next ones are then asked.
      *
-     * @param amount how many rights this replica is to have, 0 or more
+     * @param amount the number of rights that this replica should have, 0 or more
      * @param timeout how long to wait
-     * @return whether it has them; false at once if all replicas together have fewer, as far as it is known here
+     * @return whether it has them; false immediately if all replicas together have fewer, as far as it is known here
      * @throws IllegalArgumentException if the amount is negative
-     * @throws IllegalStateException within an update or a query, and if the replica is closed
+     * @throws IllegalStateException inside an update or a query, or if the replica is closed
      * @throws InterruptedException if the thread was interrupted
      */
     public boolean requestRights(long amount, Duration timeout) throws InterruptedException {
@@ -89,22 +89,21 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
     }
 
     /**
-     * Transfers rights to another replica, which can use them when the change arrives there; this one loses them at once. {@link #requestRights} is the
-     * other way round: it has rights transferred to this replica.
+     * Transfers rights to another replica, which can use them once it receives the change; this one loses them immediately. {@link #requestRights}
+     * works in the other direction.
      *
-     * @param amount how many, 0 or more
+     * @param amount the number of rights, 0 or more
      * @param to the {@link Replica#id} of the other replica
      * @throws IllegalArgumentException if the amount is negative, or if the other replica is this one
-     * @throws InsufficientRightsException if this replica has not as many rights; nothing is handed over
-     * @throws ArithmeticException if what this replica has handed to the other in all would not fit into a {@code long}; nothing is handed
-     *     over
+     * @throws InsufficientRightsException if this replica has too few rights; nothing is transferred
+     * @throws ArithmeticException if the total transferred to that replica would not fit into a {@code long}; nothing is transferred
      */
     public void transfer(long amount, ReplicaId to) {
         object.update(counter -> counter.transfer(amount, to));
     }
 
     /**
-     * What this replica may take away or hand over now.
+     * Returns the rights that this replica can use or transfer now.
      *
      * @return its rights
      */
@@ -113,7 +112,7 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
     }
 
     /**
-     * What each replica may take away, as far as it is known here.
+     * Returns the rights of each replica, as far as they are known here.
      *
      * @return an immutable copy: the rights of each replica that has any, or had any
      */
@@ -122,9 +121,9 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
     }
 
     /**
-     * The replica that {@link #requestRights} asks first.
+     * Returns the replica that {@link #requestRights} asks first.
      *
-     * @return the other replica with the most, as far as it is known here; empty if none has any
+     * @return the other replica with the most rights, as far as it is known here; empty if none has any
      */
     public Optional<ReplicaId> richest() {
         return object.ask(BoundedCounter::richest);

@@ -10,8 +10,8 @@ import org.crdt4j.set.ConfirmationSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handle of something that is pending until enough of its participants have confirmed it. Once confirmed, it stays so. Thread-safe.
- * See {@link ConfirmationSet}.
+ * A handle of a set of confirmations that is pending until enough participants have confirmed. Once confirmed, it stays confirmed.
+ * Thread-safe. See {@link ConfirmationSet}.
  *
  * @param <P> the participants; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
@@ -25,16 +25,16 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
     }
 
     /**
-     * Who has confirmed, whose confirmation is outstanding, and whether that is enough.
+     * Returns the participants that have confirmed, those that are outstanding, and whether that is enough.
      *
-     * @return an immutable copy of what is known here now
+     * @return an immutable copy of the state at this replica
      */
     public Confirmation<P> confirmation() {
         return current();
     }
 
     /**
-     * Whether enough participants have confirmed. Once true, it stays so.
+     * Returns whether enough participants have confirmed. Once true, it stays true.
      *
      * @return whether that is known here
      */
@@ -43,23 +43,23 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
     }
 
     /**
-     * Says who has to confirm: all of these.
+     * Sets the participants, all of which have to confirm.
      *
-     * @param participants who takes part, one at least
+     * @param participants the participants, at least one
      * @throws IllegalArgumentException if there is none, or if the codec does not know the class of one
-     * @throws IllegalStateException if others are sealed already, as far as it is known here
+     * @throws IllegalStateException if this replica knows of a seal with other participants
      */
     public void seal(Set<? extends P> participants) {
         seal(participants, participants.size());
     }
 
     /**
-     * Says who may confirm, and how many of them have to.
+     * Sets the participants, and how many of them have to confirm.
      *
-     * @param participants who takes part, one at least
+     * @param participants the participants, at least one
      * @param required how many have to confirm, from 1 to all
-     * @throws IllegalArgumentException if the number is not in these bounds, or if the codec does not know the class of a participant
-     * @throws IllegalStateException if other participants or another number are sealed already, as far as it is known here
+     * @throws IllegalArgumentException if the number is out of range, or if the codec does not know the class of a participant
+     * @throws IllegalStateException if this replica knows of a seal with other participants or another number
      */
     public void seal(Set<? extends P> participants, int required) {
         Set<P> sealed = Set.copyOf(participants);
@@ -67,9 +67,9 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
     }
 
     /**
-     * Confirms in the name of a participant.
+     * Confirms on behalf of a participant.
      *
-     * @param participant who confirms
+     * @param participant the participant
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void confirm(P participant) {
@@ -78,12 +78,12 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
     }
 
     /**
-     * Has something done when enough participants have confirmed: at once if they have, else as soon as that is known here, be it by a
-     * confirmation here or by a message. It is done once for each call of this method.
+     * Runs an action when enough participants have confirmed: immediately if they have, otherwise as soon as a local or received
+     * confirmation completes the set. The action runs once for each call of this method.
      *
-     * @param action what to do; called outside of any lock, so it may use the replica; if it throws, that is counted, and it is not
-     *     called again
-     * @return calls it off, if it has not been done
+     * @param action the action; called outside of any lock, so it may use the replica; an exception is counted, and the action is not
+     * repeated
+     * @return a subscription that cancels the action if it has not run yet
      */
     public Subscription whenConfirmed(Runnable action) {
         Once once = new Once(Objects.requireNonNull(action, "action"));
@@ -93,7 +93,7 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
         return subscription;
     }
 
-    /** Listens until it has heard of the confirmation, which may be before the subscription is there. */
+    /** Listens until the set is confirmed, which may happen before the subscription is returned. */
     private static final class Once {
 
         private final Runnable action;

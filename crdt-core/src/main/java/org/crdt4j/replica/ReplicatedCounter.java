@@ -8,8 +8,8 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ValueChange;
 
 /**
- * A handle of a counter that goes up and down, can be reset, and can be deleted. Concurrent changes all count; a reset, or a delete,
- * cancels exactly what was seen here. Thread-safe. See {@link ResettableCounter}.
+ * A handle of a counter that goes up and down and can be reset and deleted. Concurrent changes all count; a reset or a delete cancels
+ * exactly the changes seen here. Thread-safe. See {@link ResettableCounter}.
  */
 public final class ReplicatedCounter extends CounterHandle {
 
@@ -25,40 +25,40 @@ public final class ReplicatedCounter extends CounterHandle {
         return object.ask(ResettableCounter::bigValue);
     }
 
-    /** Takes one away. */
+    /** Subtracts one. */
     public void decrement() {
         increment(-1);
     }
 
     /**
-     * Takes some away.
+     * Subtracts a number.
      *
-     * @param amount how many; 0 does nothing
-     * @throws ArithmeticException if what this replica has taken away in all would not fit into a {@code long}; nothing is counted
+     * @param amount the number to add; 0 does nothing
+     * @throws ArithmeticException if this replica's total decrements would not fit into a {@code long}; the counter is then unchanged
      */
     public void decrement(long amount) {
         increment(Math.negateExact(amount));
     }
 
     /**
-     * Adds some, or takes some away.
+     * Adds a number, which may be negative.
      *
-     * @param amount how many, negative to take away; 0 does nothing
-     * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; nothing is counted
+     * @param amount the number to add, negative to subtract; 0 does nothing
+     * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     @Override
     public void increment(long amount) {
         if (amount != 0) {
-            object.apply(counter -> counter.increment(amount), true); // takes no value that would have to be checked
+            object.apply(counter -> counter.increment(amount), true); // takes no value that needs a check
         }
     }
 
-    /** Cancels everything that was seen here. */
+    /** Cancels all changes that this replica has seen. */
     public void reset() {
         object.update(ResettableCounter::reset);
     }
 
-    /** Removes the counter, with everything that was seen here; what is counted concurrently survives. */
+    /** Deletes the counter with all changes seen here; concurrent changes survive. */
     public void delete() {
         deleteObject();
     }

@@ -10,8 +10,8 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ValueChange;
 
 /**
- * A handle of a counter for each key. Concurrent changes all count; the removal of a key cancels exactly what was seen here. Thread-safe.
- * See {@link CounterMap}.
+ * A handle of a map with a counter for each key. Concurrent changes all count; removing a key cancels exactly the changes seen here.
+ * Thread-safe. See {@link CounterMap}.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
@@ -25,10 +25,10 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * The count of a key.
+     * Returns the count of a key.
      *
      * @param key the key
-     * @return what was counted and not removed, 0 if the key is absent
+     * @return the count, 0 if the key is absent
      * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #counts}
      */
     public long get(Object key) {
@@ -37,29 +37,29 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * Adds one to a key.
+     * Adds one to the count of a key.
      *
      * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
-     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; the count is then unchanged
      */
     public void increment(K key) {
         increment(key, 1);
     }
 
     /**
-     * Takes one away from a key.
+     * Subtracts one from the count of a key.
      *
      * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
-     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; the count is then unchanged
      */
     public void decrement(K key) {
         increment(key, -1);
     }
 
     /**
-     * Counts a key down by some.
+     * Subtracts a number from the count of a key.
      *
      * @param key the key
      * @param amount how many
@@ -69,12 +69,12 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * Adds some to a key, or takes some away.
+     * Adds a number, which may be negative, to the count of a key.
      *
-     * @param key the key, which is there from then on if it was not before, also if the amount is 0
-     * @param amount how many, negative to take away
+     * @param key the key; it is present afterwards, even if the amount is 0
+     * @param amount the number to add, negative to subtract
      * @throws IllegalArgumentException if the codec does not know the key's class
-     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; the count is then unchanged
      */
     public void increment(K key, long amount) {
         boolean isShort = object.admission().checkKey(key);
@@ -82,7 +82,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * Removes a key with all that was seen counted here; what is counted concurrently stays.
+     * Removes a key with all counts seen here; concurrent counts stay.
      *
      * @param key the key
      */
@@ -91,15 +91,15 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
         object.update(map -> map.remove(key));
     }
 
-    /** Removes every key that was seen here. */
+    /** Removes every key that this replica has seen. */
     public void clear() {
         object.update(CounterMap::clear);
     }
 
     /**
-     * The number of keys.
+     * Returns the number of keys.
      *
-     * @return how many there are now
+     * @return the current size
      */
     public int size() {
         return object.ask(CounterMap::size);
@@ -111,9 +111,9 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * The counts by their keys, as they change; the same as {@link #view}.
+     * Returns a live view of the counts by key; the same as {@link #view}.
      *
-     * @return a read-only live view; its keys, its values and its entries are those of the moment in which they are asked for
+     * @return a read-only view; its key set, values and entry set are snapshots
      */
     public Map<K, BigInteger> counts() {
         return new MapView<>(this::find, this::size, this::snapshot);
@@ -124,7 +124,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     }
 
     /**
-     * The counts by their keys, now.
+     * Returns the current counts by key.
      *
      * @return an immutable copy
      */
@@ -132,7 +132,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
         return current();
     }
 
-    /** Removes the map, with everything that was seen here; what is counted concurrently survives. */
+    /** Deletes the map with all counts seen here; concurrent counts survive. */
     public void delete() {
         deleteObject();
     }

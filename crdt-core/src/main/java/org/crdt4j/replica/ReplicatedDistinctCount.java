@@ -5,7 +5,7 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.sketch.DistinctCount;
 import org.crdt4j.sketch.Marks;
 
-/** A handle of a count of about how many different elements there were. Thread-safe. See {@link DistinctCount}. */
+/** A handle of an estimate of the number of different elements. Thread-safe. See {@link DistinctCount}. */
 public final class ReplicatedDistinctCount extends SketchHandle<DistinctCount> {
 
     ReplicatedDistinctCount(ReplicatedObject<DistinctCount, Marks, ValueChange<Long>> object) {
@@ -13,7 +13,7 @@ public final class ReplicatedDistinctCount extends SketchHandle<DistinctCount> {
     }
 
     /**
-     * How far estimates are from the truth, as a part of it: about two of three are nearer.
+     * Returns the relative standard error: about two of three estimates are closer than this.
      *
      * @return the standard error, for instance 0.012
      */

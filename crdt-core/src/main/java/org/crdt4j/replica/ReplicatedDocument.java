@@ -13,8 +13,8 @@ import org.crdt4j.document.Path;
 import org.crdt4j.document.Policy;
 
 /**
- * A handle of a tree of named fields, each of its own kind, that several replicas edit: all at once as a Java record, or field by field
- * by path. Changes of different fields do not touch each other. Thread-safe. See {@link Document}.
+ * A handle of a tree of named fields, each of its own kind, that several replicas edit: as a Java record, or field by field by path.
+ * Changes of different fields are independent. Thread-safe. See {@link Document}.
  *
  * <pre>{@code
  * ann.update(Profile.class, it -> it.withName("Anna"));
@@ -31,37 +31,37 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * The document as a record, by the policy that its annotations tell.
+     * Returns the document as a record, by the policy of its annotations.
      *
      * @param <R> the record
      * @param type its class; if it is in a named module, that module has to open its package to {@code org.crdt4j.core}
-     * @return a record; of fields that are absent it has the defaults
+     * @return a record, with defaults for absent fields
      * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}
-     * @throws org.crdt4j.error.IncompatibleTypeException if a field holds a value of another class than the record wants
-     * @throws ArithmeticException if a number does not fit into the record's
+     * @throws org.crdt4j.error.IncompatibleTypeException if a field holds a value of another class than its component
+     * @throws ArithmeticException if a number does not fit into its component
      */
     public <R extends Record> R read(Class<R> type) {
         return read(Policy.of(type));
     }
 
     /**
-     * The document as a record.
+     * Returns the document as a record.
      *
      * @param <R> the record
-     * @param policy how its components are fields
-     * @return a record; of fields that are absent it has the defaults
-     * @throws org.crdt4j.error.IncompatibleTypeException if a field holds a value of another class than the record wants
-     * @throws ArithmeticException if a number does not fit into the record's
+     * @param policy maps its components to fields
+     * @return a record, with defaults for absent fields
+     * @throws org.crdt4j.error.IncompatibleTypeException if a field holds a value of another class than its component
+     * @throws ArithmeticException if a number does not fit into its component
      */
     public <R extends Record> R read(Policy<R> policy) {
         return object.read(document -> document.read(policy));
     }
 
     /**
-     * Asks the document something, for instance {@code it -> it.at("address", "city").value()}.
+     * Runs a query on the document, for instance {@code it -> it.at("address", "city").value()}.
      *
      * @param <A> the answer
-     * @param query reads from the document; it must neither change it nor keep it, nor a place of it
+     * @param query reads from the document; it must not change it, or keep it or one of its places
      * @return the answer
      */
     public <A> A read(Function<? super Document, ? extends A> query) {
@@ -69,13 +69,13 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Makes the document what a record says, field by field, by the policy that its annotations tell. What came in since the record
-     * was read is undone; {@link #update(Class, UnaryOperator)} and {@link #write(Record, Record)} do not do that.
+     * Writes a record to the document field by field, by the policy of its annotations. This overwrites changes that arrived since the
+     * record was read; {@link #update(Class, UnaryOperator)} and {@link #write(Record, Record)} do not.
      *
-     * @param record what shall be there
-     * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, has a null where there cannot be one, or if the
-     *     codec does not know the class of a value; then nothing was written
-     * @throws ArithmeticException if a counter would not fit; then other components may have been written
+     * @param record the new content
+     * @throws IllegalArgumentException if the record cannot be used, see {@link Policy}, or has a null where none is allowed, or if the
+     * codec does not know the class of a value; nothing is written
+     * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {
         object.checkUpdate(document -> document.write(record));
@@ -83,12 +83,12 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Writes what was changed in a record since it was read, field by field. What came in meanwhile in other fields, counters and
-     * elements stays.
+     * Writes the changes made to a record since it was read, field by field. Changes of other fields, counters and elements that arrived in
+     * the meantime stay.
      *
      * @param <R> the record
      * @param before the record as it was read
-     * @param after the record as it shall be
+     * @param after the changed record
      * @throws IllegalArgumentException as {@link #write(Record)} does
      * @throws ArithmeticException as {@link #write(Record)} does
      */
@@ -98,11 +98,11 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record, and writes what is changed in it, as one event.
+     * Reads a record and writes its changes, as one event.
      *
      * @param <R> the record
      * @param type its class
-     * @param change makes the new record from the present one; it does nothing else with the replica but read
+     * @param change creates the new record from the current one; it may only read the replica
      * @throws IllegalArgumentException as {@link #write(Record)} does
      * @throws ArithmeticException as {@link #write(Record)} does
      */
@@ -111,11 +111,11 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record, and writes what is changed in it, as one event.
+     * Reads a record and writes its changes, as one event.
      *
      * @param <R> the record
-     * @param policy how its components are fields
-     * @param change makes the new record from the present one; it does nothing else with the replica but read
+     * @param policy maps its components to fields
+     * @param change creates the new record from the current one; it may only read the replica
      * @throws IllegalArgumentException as {@link #write(Record)} does
      * @throws ArithmeticException as {@link #write(Record)} does
      */
@@ -131,29 +131,29 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     /**
      * Changes fields by path, as one event, for instance {@code it -> it.at("address", "city").assign("Cork")}.
      *
-     * @param mutators calls mutators of the document and of its places, does not keep them, and does nothing else with the replica but
-     *     read; if it throws, what it did before stays, and is sent
-     * @throws IllegalArgumentException if the codec does not know the class of a value: the mutator that was to take it changes nothing
+     * @param mutators calls mutators of the document and its places; it must not keep them, and may only read the rest of the replica. If
+     * it throws, its earlier changes stay and are sent
+     * @throws IllegalArgumentException if the codec does not know the class of a value; that mutator changes nothing
      */
     public void update(Consumer<? super Document> mutators) {
         object.update(mutators);
     }
 
     /**
-     * The fields and their values, now.
+     * Returns the current fields and their values.
      *
-     * @return an immutable copy; of a nested document the value is such a map again
+     * @return an immutable copy; the value of a nested document is another such map
      */
     public Map<Field, Object> snapshot() {
         return current();
     }
 
-    /** Removes every field that was seen here. */
+    /** Removes every field that this replica has seen. */
     public void clear() {
         object.update(Document::clear);
     }
 
-    /** Removes the document, with every field that was seen here; what is changed concurrently survives. */
+    /** Deletes the document with all fields seen here; concurrent changes survive. */
     public void delete() {
         deleteObject();
     }

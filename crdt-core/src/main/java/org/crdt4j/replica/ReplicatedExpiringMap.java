@@ -12,9 +12,9 @@ import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.map.ExpiringMap;
 
 /**
- * A handle of a map whose entries have to be renewed, or they expire: who is there, and what they say of themselves. The newest write of a
- * key wins. Time passes for it in {@link #expire} only, by the replica's own {@linkplain ReplicaBuilder#ticker monotonic clock}. Thread-safe.
- * See {@link ExpiringMap}.
+ * A handle of a map whose entries expire unless they are renewed, for instance for presence information. The newest write of a key wins.
+ * Entries only expire in {@link #expire}, by the replica's own {@linkplain ReplicaBuilder#ticker monotonic clock}. Thread-safe. See
+ * {@link ExpiringMap}.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  * @param <V> the values; they must be immutable, and of a class that the codec knows
@@ -29,12 +29,12 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Puts a value, for as long as the key is not silent for longer than the lease.
+     * Puts a value that expires unless it is renewed within its lease.
      *
      * @param key the key
      * @param value its value
      * @param lease up to 366 days; several times the interval of renewals and of synchronisation
-     * @throws IllegalArgumentException if the codec does not know the class of key or value, or the lease is not above 0 or too long
+     * @throws IllegalArgumentException if the codec does not know the class of key or value, or the lease is not positive or too long
      */
     public void put(K key, V value, Duration lease) {
         object.admission().checkKey(key);
@@ -43,10 +43,10 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Says that a key is still there: its value is good for another lease.
+     * Renews a key: its value is valid for another lease.
      *
      * @param key the key
-     * @return false if the key is absent, or has expired here: then put it again
+     * @return false if the key is absent or has expired here; then put it again
      */
     public boolean renew(K key) {
         Objects.requireNonNull(key, "key");
@@ -58,7 +58,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Removes a key now; that wins over older puts, and loses against newer ones.
+     * Removes a key with the present time; this wins against older puts and loses against newer ones.
      *
      * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
@@ -74,28 +74,28 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Lets time pass: takes away, at this replica, what has been silent for its lease, and tells the listeners of it. Call it as often
-     * as silence has to be noticed.
+     * Hides, at this replica, the entries whose lease has run out, and notifies the listeners. Call it as often as expiry has to be
+     * noticed.
      *
-     * @return the keys that have expired since this was called last
+     * @return the keys that have expired since the previous call
      */
     public Set<K> expire() {
         return object.change(ExpiringMap::expire);
     }
 
     /**
-     * Removes the entries that have expired here, at all replicas, so that they do not stay in memory. What was put or renewed elsewhere
-     * and is not known here yet stays.
+     * Removes the entries that have expired here from all replicas, to free their memory. Puts and renewals that have not arrived here
+     * stay.
      */
     public void removeExpired() {
         object.update(ExpiringMap::removeExpired);
     }
 
     /**
-     * The value of a key.
+     * Returns the value of a key.
      *
      * @param key the key
-     * @return its value now, empty if the key is absent or has expired here
+     * @return its current value, empty if the key is absent or has expired here
      */
     public Optional<V> get(Object key) {
         Objects.requireNonNull(key, "key");
@@ -103,9 +103,9 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * The number of keys. Takes O(keys).
+     * Returns the number of keys. Takes O(keys).
      *
-     * @return how many there are now that have not expired here
+     * @return the number of keys that have not expired here
      */
     public int size() {
         return object.ask(ExpiringMap::size);
@@ -117,16 +117,16 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * The entries that have not expired here, as they change; the same as {@link #view}.
+     * Returns a live view of the entries that have not expired here; the same as {@link #view}.
      *
-     * @return a read-only live view; its keys, its values and its entries are those of the moment in which they are asked for
+     * @return a read-only view; its key set, values and entry set are snapshots
      */
     public Map<K, V> entries() {
         return new MapView<>(this::get, this::size, this::snapshot);
     }
 
     /**
-     * The entries that have not expired here, now.
+     * Returns the current entries that have not expired here.
      *
      * @return an immutable copy
      */
@@ -134,7 +134,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
         return current();
     }
 
-    /** Removes the map, with everything that was seen here; what is put concurrently survives. */
+    /** Deletes the map with all entries seen here; concurrent puts survive. */
     public void delete() {
         deleteObject();
     }

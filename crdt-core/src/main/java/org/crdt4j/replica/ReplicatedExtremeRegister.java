@@ -7,8 +7,8 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.register.ExtremeRegister;
 
 /**
- * A handle of a register that keeps the greatest value, if it was got with {@link Replica#maxRegister}, or the least, with {@link
- * Replica#minRegister}. Nothing can be cleared. Thread-safe. See {@link ExtremeRegister}.
+ * A handle of a register that keeps the greatest value ({@link Replica#maxRegister}) or the least ({@link Replica#minRegister}). It cannot
+ * be cleared. Thread-safe. See {@link ExtremeRegister}.
  *
  * @param <V> the values; they must be immutable, and of a class that the codec knows
  */
@@ -23,16 +23,16 @@ public final class ReplicatedExtremeRegister<V extends Comparable<? super V>>
     }
 
     /**
-     * The value that counts.
+     * Returns the current value.
      *
-     * @return the greatest or the least of all that were assigned, empty if there is none
+     * @return the greatest or the least of all assigned values, empty if there is none
      */
     public Optional<V> value() {
         return current();
     }
 
     /**
-     * Assigns a value, which counts only if it goes beyond the present one.
+     * Assigns a value. This only has an effect if the value is greater, or less, than the current one.
      *
      * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class

@@ -7,8 +7,8 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ValueChange;
 
 /**
- * A handle of a flag that goes on and off. What wins if both are done at once is up to how the handle was got: enabling with {@link
- * Replica#flag}, disabling with {@link Replica#disableWinsFlag}. Thread-safe.
+ * A handle of a flag that can be turned on and off. Of concurrent changes, enabling wins with {@link Replica#flag}, and disabling with
+ * {@link Replica#disableWinsFlag}. Thread-safe.
  */
 public final class ReplicatedFlag extends Handle<Boolean, ValueChange<Boolean>> {
 
@@ -25,9 +25,9 @@ public final class ReplicatedFlag extends Handle<Boolean, ValueChange<Boolean>> 
     }
 
     /**
-     * Whether the flag is on.
+     * Returns whether the flag is on.
      *
-     * @return whether it is, now; at first it is off
+     * @return whether it is; it is initially off
      */
     public boolean isEnabled() {
         return current();
@@ -43,7 +43,7 @@ public final class ReplicatedFlag extends Handle<Boolean, ValueChange<Boolean>> 
         disable.run();
     }
 
-    /** Removes the flag, with everything that was seen here; what is done concurrently survives. */
+    /** Deletes the flag with all changes seen here; concurrent changes survive. */
     public void delete() {
         deleteObject();
     }

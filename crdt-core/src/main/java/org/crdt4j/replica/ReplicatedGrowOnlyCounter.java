@@ -21,11 +21,11 @@ public final class ReplicatedGrowOnlyCounter extends CounterHandle {
     }
 
     /**
-     * Adds some.
+     * Adds a number.
      *
-     * @param amount how many, 0 or more
+     * @param amount the number of rights, 0 or more
      * @throws IllegalArgumentException if the amount is negative
-     * @throws ArithmeticException if what this replica has counted in all would not fit into a {@code long}; nothing is counted
+     * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     @Override
     public void increment(long amount) {

@@ -4,7 +4,7 @@ package org.crdt4j.replica;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.flag.GrowOnlyFlag;
 
-/** A handle of a flag that goes on once and stays on. Thread-safe. See {@link GrowOnlyFlag}. */
+/** A handle of a flag that can be turned on once and then stays on. Thread-safe. See {@link GrowOnlyFlag}. */
 public final class ReplicatedGrowOnlyFlag extends Handle<Boolean, ValueChange<Boolean>> {
 
     private final ReplicatedObject<GrowOnlyFlag, ?, ValueChange<Boolean>> object;
@@ -15,9 +15,9 @@ public final class ReplicatedGrowOnlyFlag extends Handle<Boolean, ValueChange<Bo
     }
 
     /**
-     * Whether the flag is on.
+     * Returns whether the flag is on.
      *
-     * @return whether it is, now; at first it is off
+     * @return whether it is; it is initially off
      */
     public boolean isEnabled() {
         return current();

@@ -6,7 +6,7 @@ import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
 /**
- * A handle of a set from which nothing is ever removed. Thread-safe. See {@link GrowOnlySet}.
+ * A handle of a set that only grows. Thread-safe. See {@link GrowOnlySet}.
  *
  * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */

@@ -14,10 +14,10 @@ import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.log.CausalLog;
 
 /**
- * A handle of a log in which every post stands once, after what it answers, in the same order at every replica. Posts that come late
- * get their place between others; what is settled does not move any more. Thread-safe. See {@link CausalLog}.
+ * A handle of a log that contains every post once, after the posts that it answers, in the same order at every replica. Late posts are
+ * inserted between others; settled posts no longer move. Thread-safe. See {@link CausalLog}.
  *
- * @param <E> what is posted; it must be immutable, and of a class that the codec knows
+ * @param <E> the posted items; they must be immutable, and of a class that the codec knows
  */
 public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implements Iterable<E> {
 
@@ -29,10 +29,10 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post now, as an answer to the newest that are visible here.
+     * Appends a post with the present time, as an answer to the newest visible posts.
      *
-     * @param item what to post
-     * @return the name of the post, which no other has
+     * @param item the item to post
+     * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class
      */
     public Dot append(E item) {
@@ -41,11 +41,11 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post as of a given time, for events that carry their own, as an answer to the newest that are visible here.
+     * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts.
      *
-     * @param item what to post
-     * @param time when it happened
-     * @return the name of the post, which no other has
+     * @param item the item to post
+     * @param time the time of the event
+     * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, or the time is too far in the future
      */
     public Dot append(E item, HybridTimestamp time) {
@@ -55,11 +55,11 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post as of a given time, for events that carry their own, as an answer to the newest that are visible here.
+     * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts.
      *
-     * @param item what to post
-     * @param time when it happened; counts in milliseconds
-     * @return the name of the post, which no other has
+     * @param item the item to post
+     * @param time the time of the event, used to the millisecond
+     * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, or the time is before 1970 or too far in the future
      */
     public Dot append(E item, Instant time) {
@@ -67,12 +67,12 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post as of a given time, as an answer to given ones.
+     * Appends a post with a given time, as an answer to given posts.
      *
-     * @param item what to post
-     * @param time when it happened
-     * @param after the posts that it answers, visible here; none if it stands alone
-     * @return the name of the post, which no other has
+     * @param item the item to post
+     * @param time the time of the event
+     * @param after the visible posts that it answers; empty if it answers none
+     * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, if the time is too far in the future, or if a post to
      *     answer is not visible, and was not removed
      */
@@ -84,12 +84,12 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Appends a post as of a given time, as an answer to given ones.
+     * Appends a post with a given time, as an answer to given posts.
      *
-     * @param item what to post
-     * @param time when it happened; counts in milliseconds
-     * @param after the posts that it answers, visible here; none if it stands alone
-     * @return the name of the post, which no other has
+     * @param item the item to post
+     * @param time the time of the event, used to the millisecond
+     * @param after the visible posts that it answers; empty if it answers none
+     * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, if the time is before 1970 or too far in the future, or if a post to
      *     answer is not visible, and was not removed
      */
@@ -98,37 +98,36 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * The number of visible posts.
+     * Returns the number of visible posts.
      *
-     * @return how many there are now
+     * @return the current size
      */
     public int size() {
         return object.ask(CausalLog::size);
     }
 
     /**
-     * Whether there is nothing in it.
+     * Returns whether there is no visible post.
      *
-     * @return whether that is so now
+     * @return whether it has no elements
      */
     public boolean isEmpty() {
         return size() == 0;
     }
 
     /**
-     * The items as they change, for code that takes a {@link List}.
+     * Returns a live view of the items, for code that takes a {@link List}.
      *
-     * @return a read-only live view; an iteration, a part, or a stream sees them as they were when it began
+     * @return a read-only view; iterators, sublists and streams see the items as they were when they were created
      */
     public List<E> view() {
         return items();
     }
 
     /**
-     * The items of the visible posts, in order, as they change; the same as {@link #view}.
+     * Returns a live view of the items of the visible posts, in order; the same as {@link #view}.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the log as it was when it began; positions change when posts come
-     *     late
+     * @return a read-only view; iterators and streams see the log as it was when they were created; positions change when posts arrive late
      */
     public List<E> items() {
         return new ListView<>(
@@ -136,7 +135,7 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * The items of the visible posts now.
+     * Returns the items of the currently visible posts.
      *
      * @return an immutable copy, in order
      */
@@ -156,7 +155,7 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * The visible posts now, with their names, times and what they answer.
+     * Returns the currently visible posts, with their names, times and parents.
      *
      * @return an immutable copy, in order
      */
@@ -165,47 +164,47 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * The posts that no event at or after a watermark can move or come before.
+     * Returns the posts that no event at or after a watermark can move or precede.
      *
-     * @param watermark a time before which no replica makes events any more, as far as they have not come
-     * @return an immutable copy: the beginning of {@link #entries}
+     * @param watermark a time before which no replica creates events any more and before which all events have arrived
+     * @return an immutable copy of the first part of {@link #entries}
      */
     public List<LogEntry<E>> settled(HybridTimestamp watermark) {
         return object.ask(log -> log.settled(watermark));
     }
 
     /**
-     * The posts that no event at or after a watermark can move or come before.
+     * Returns the posts that no event at or after a watermark can move or precede.
      *
-     * @param watermark a time before which no replica makes events any more, as far as they have not come
-     * @return an immutable copy: the beginning of {@link #entries}
+     * @param watermark a time before which no replica creates events any more and before which all events have arrived
+     * @return an immutable copy of the first part of {@link #entries}
      */
     public List<LogEntry<E>> settled(Instant watermark) {
         return settled(HybridTimestamp.of(watermark));
     }
 
     /**
-     * The visible posts that may still move, or get others before them.
+     * Returns the visible posts that may still move or be preceded by others.
      *
      * @param watermark see {@link #settled}
-     * @return an immutable copy: the rest of {@link #entries}
+     * @return an immutable copy of the rest of {@link #entries}
      */
     public List<LogEntry<E>> tentative(HybridTimestamp watermark) {
         return object.ask(log -> log.tentative(watermark));
     }
 
     /**
-     * The visible posts that may still move, or get others before them.
+     * Returns the visible posts that may still move or be preceded by others.
      *
      * @param watermark see {@link #settled}
-     * @return an immutable copy: the rest of {@link #entries}
+     * @return an immutable copy of the rest of {@link #entries}
      */
     public List<LogEntry<E>> tentative(Instant watermark) {
         return tentative(HybridTimestamp.of(watermark));
     }
 
     /**
-     * The posts that are here, but not visible before what they answer has come.
+     * Returns the posts that have arrived but are invisible until the posts that they answer arrive.
      *
      * @return an immutable copy, by time
      */
@@ -214,20 +213,20 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * What the waiting posts need to become visible.
+     * Returns the posts that the waiting ones need.
      *
-     * @return an immutable copy: the names of the posts that are not here
+     * @return an immutable copy of the names of the missing posts
      */
     public Set<Dot> missing() {
         return object.ask(log -> Set.copyOf(log.missing()));
     }
 
-    /** Removes every post that was seen here. */
+    /** Removes every post that this replica has seen. */
     public void clear() {
         object.update(CausalLog::clear);
     }
 
-    /** Removes the log, with every post that was seen here; what is posted concurrently survives. */
+    /** Deletes the log with all posts seen here; concurrent posts survive. */
     public void delete() {
         deleteObject();
     }

@@ -18,11 +18,11 @@ import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.replica.objects.Admission;
 
 /**
- * A handle of a map in which the newest write of a key wins. Its reports name overruled writes too. Thread-safe. See {@link
- * LastWriterWinsMap}.
+ * A handle of a map in which the newest write of a key wins. Its change reports include overruled writes. Thread-safe. See
+ * {@link LastWriterWinsMap}.
  *
  * @param <K> the keys; they must be immutable, and of a class that the codec knows
- * @param <V> the values; the same holds for them
+ * @param <V> the values; the same applies to them
  */
 public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>> {
 
@@ -41,10 +41,10 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * The value of a key.
+     * Returns the value of a key.
      *
      * @param key the key
-     * @return its value now, empty if the key is absent
+     * @return its current value, empty if the key is absent
      */
     public Optional<V> get(Object key) {
         Objects.requireNonNull(key, "key");
@@ -52,7 +52,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Puts a value now.
+     * Puts a value with the present time.
      *
      * @param key the key
      * @param value its value
@@ -66,11 +66,11 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Puts a value as of a given time, for events that carry their own; an older write never replaces a newer one.
+     * Puts a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
      * @param key the key
      * @param value its value
-     * @param time when the event happened
+     * @param time the time of the event
      * @throws IllegalArgumentException if the codec does not know the class of key or value, or the time is too far in the future
      */
     public void put(K key, V value, HybridTimestamp time) {
@@ -81,11 +81,11 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Puts a value as of a given time, for events that carry their own; an older write never replaces a newer one.
+     * Puts a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
      * @param key the key
      * @param value its value
-     * @param time when the event happened; counts in milliseconds
+     * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the class of key or value, or the time is before 1970 or too far in
      *     the future
      */
@@ -94,9 +94,9 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Puts several values now, as one event.
+     * Puts several values with the present time, as one event.
      *
-     * @param entries the values by their keys
+     * @param entries the values by key
      * @throws IllegalArgumentException if the codec does not know the class of one of them; then nothing is put
      */
     public void putAll(Map<? extends K, ? extends V> entries) {
@@ -114,7 +114,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Returns the value of a key; if the key is absent <em>at this replica</em>, computes a value and puts it. All threads of this replica
      * get the same value. Another replica may have put a value that has not arrived yet; then the newer write wins, as always. So use this
-     * where either value will do, as in a cache, and {@link #getOrDefault} for defaults.
+     * where either value is acceptable, as in a cache, and {@link #getOrDefault} for defaults.
      *
      * @param key the key
      * @param compute computes the value, without a lock; if another thread puts the key meanwhile, its result is discarded
@@ -136,7 +136,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Removes a key now; that wins over older puts, and loses against newer ones.
+     * Removes a key with the present time; this wins against older puts and loses against newer ones.
      *
      * @param key the key
      */
@@ -146,10 +146,10 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * Removes a key as of a given time, for events that carry their own; a newer put stays.
+     * Removes a key with a given time, for events that carry their own; a newer put stays.
      *
      * @param key the key
-     * @param time when the event happened; counts in milliseconds
+     * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the class of the key, or the time is before 1970 or too far in the
      *     future
      */
@@ -160,15 +160,15 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
         object.apply(map -> map.remove(key, moment));
     }
 
-    /** Removes every key that was seen here, as one event; what is put concurrently with a newer time survives. */
+    /** Removes every key that this replica has seen, as one event; a concurrent put with a newer time survives. */
     public void clear() {
         object.update(map -> List.copyOf(map.entries().keySet()).forEach(map::remove));
     }
 
     /**
-     * The number of keys.
+     * Returns the number of keys.
      *
-     * @return how many there are now
+     * @return the current size
      */
     public int size() {
         return object.ask(LastWriterWinsMap::size);
@@ -180,17 +180,16 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     }
 
     /**
-     * The entries, as they change; the same as {@link #view}.
+     * Returns a live view of the entries; the same as {@link #view}.
      *
-     * @return a read-only live view; its keys, its values and its entries are those of the moment in which they are asked for, so an
-     * iteration sees the map as it was when it began
+     * @return a read-only view; its key set, values and entry set are snapshots, so an iteration sees one consistent state
      */
     public Map<K, V> entries() {
         return new MapView<>(this::get, this::size, this::snapshot);
     }
 
     /**
-     * The entries now.
+     * Returns the current entries.
      *
      * @return an immutable copy
      */
@@ -198,7 +197,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
         return current();
     }
 
-    /** Removes the map, with everything that was seen here; what is put concurrently survives. */
+    /** Deletes the map with all entries seen here; concurrent puts survive. */
     public void delete() {
         deleteObject();
     }

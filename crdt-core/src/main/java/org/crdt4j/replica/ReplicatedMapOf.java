@@ -14,12 +14,12 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.map.ObservedRemoveMap;
 
 /**
- * A handle of a map that has a replicated child under each key: a set, a counter, a register, a map. An update wins over the concurrent
+ * A handle of a map with a replicated child under each key: a set, a counter, a register or a map. An update wins against a concurrent
  * removal of its key. Thread-safe. See {@link ObservedRemoveMap}.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  * @param <T> the children
- * @param <C> the report of what changed in a child
+ * @param <C> the change reports of a child
  */
 public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Object, Optional<C>> {
 
@@ -28,22 +28,22 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     }
 
     /**
-     * Updates a child, as one event; its key is there from then on if it was not before.
+     * Updates a child as one event, and creates it if it is absent.
      *
      * @param key the key
-     * @param mutators calls mutators of the child, any number, does not keep it, and does nothing else with the replica but read; if it
-     *     throws, nothing happened
-     * @throws IllegalArgumentException if the codec does not know the class of the key, or of a value; nothing happened
+     * @param mutators calls any number of mutators of the child; it must not keep the child, and may only read the rest of the replica. If
+     * it throws, nothing is changed
+     * @throws IllegalArgumentException if the codec does not know the class of the key or of a value; nothing is changed
      */
     public abstract void update(K key, Consumer<? super T> mutators);
 
     /**
-     * Asks a child something.
+     * Runs a query on a child.
      *
      * @param <R> the answer
      * @param key the key
      * @param query reads from the child; it must neither change it nor keep it
-     * @return the answer, empty if the key is absent
+     * @return the result, empty if the key is absent
      */
     public abstract <R> Optional<R> read(Object key, Function<? super T, ? extends R> query);
 
@@ -51,9 +51,9 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     public abstract boolean containsKey(Object key);
 
     /**
-     * The keys, as they change.
+     * Returns a live view of the keys.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the keys as they were when it began; its size takes O(keys)
+     * @return a read-only view; iterators and streams see the keys as they were when they were created; its size takes O(keys)
      */
     public abstract Set<K> keys();
 
@@ -67,7 +67,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     }
 
     /**
-     * The children's values by their keys, now.
+     * Returns the current values of the children by key.
      *
      * @return an immutable copy
      */
@@ -76,21 +76,21 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     }
 
     /**
-     * Removes a key, with all that was seen here of its child; what is updated concurrently stays.
+     * Removes a key with all content of its child seen here; concurrent updates stay.
      *
      * @param key the key
      */
     public abstract void remove(K key);
 
-    /** Removes every key, with all that was seen here of the children. */
+    /** Removes every key with all content of the children seen here. */
     public abstract void clear();
 
-    /** Removes the map, with everything that was seen here; what is updated concurrently survives. */
+    /** Deletes the map with all content seen here; concurrent updates survive. */
     public final void delete() {
         deleteObject();
     }
 
-    /** Knows how the children keep their events, which an application has nothing to do with. */
+    /** Hides the type parameter of the children's dot store from applications. */
     static final class Over<K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C> extends ReplicatedMapOf<K, T, C> {
 
         private final ReplicatedObject<ObservedRemoveMap<K, T, S, C>, ?, MapChange<K, Optional<C>>> object;

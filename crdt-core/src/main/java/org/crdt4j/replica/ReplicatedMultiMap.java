@@ -10,10 +10,10 @@ import org.crdt4j.crdt.SetChange;
 import org.crdt4j.map.MultiMap;
 
 /**
- * A handle of a map from keys to sets of values, in which putting wins over concurrent removing. Thread-safe. See {@link MultiMap}.
+ * A handle of a map from keys to sets of values, in which a put wins against a concurrent remove. Thread-safe. See {@link MultiMap}.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
- * @param <V> the values; the same holds for them
+ * @param <V> the values; the same applies to them
  */
 public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChange<V>> {
 
@@ -25,7 +25,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * Puts a value under a key, beside those that are there.
+     * Adds a value to those under a key.
      *
      * @param key the key
      * @param value the value
@@ -38,7 +38,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * Removes a value from under a key; one that is put there concurrently stays.
+     * Removes a value from a key; a concurrent put of it stays.
      *
      * @param key the key
      * @param value the value
@@ -50,7 +50,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * Removes a key with all values that were seen under it here; what is put there concurrently stays.
+     * Removes a key with all its values seen here; concurrent puts stay.
      *
      * @param key the key
      */
@@ -59,17 +59,17 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         object.update(map -> map.removeAll(key));
     }
 
-    /** Removes every key that was seen here. */
+    /** Removes every key that this replica has seen. */
     public void clear() {
         object.update(MultiMap::clear);
     }
 
     /**
-     * Whether a value is under a key.
+     * Returns whether a value is under a key.
      *
      * @param key the key
      * @param value the value
-     * @return whether it is, now
+     * @return whether it is
      */
     public boolean contains(Object key, Object value) {
         Objects.requireNonNull(key, "key");
@@ -78,11 +78,10 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * The values of a key, as they change.
+     * Returns a live view of the values of a key.
      *
      * @param key the key
-     * @return a read-only live view, empty as long as the key is absent; an iteration, or a stream, sees the values as they were when it
-     *     began
+     * @return a read-only view, empty while the key is absent; iterators and streams see the values as they were when they were created
      */
     public Set<V> get(Object key) {
         Objects.requireNonNull(key, "key");
@@ -101,9 +100,9 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * The keys, each of which has a value, as they change.
+     * Returns a live view of the keys, each of which has a value.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the keys as they were when it began
+     * @return a read-only view; iterators and streams see the keys as they were when they were created
      */
     public Set<K> keys() {
         return new SetView<>(
@@ -113,16 +112,16 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     }
 
     /**
-     * The number of pairs of a key and a value. Takes O(keys).
+     * Returns the number of pairs of a key and a value. Takes O(keys).
      *
-     * @return how many there are now
+     * @return the current size
      */
     public int size() {
         return object.ask(MultiMap::size);
     }
 
     /**
-     * The values by their keys, now.
+     * Returns the current values by key.
      *
      * @return an immutable copy, in which no set is empty
      */
@@ -130,7 +129,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         return current();
     }
 
-    /** Removes the map, with everything that was seen here; what is put concurrently survives. */
+    /** Deletes the map with all entries seen here; concurrent puts survive. */
     public void delete() {
         deleteObject();
     }

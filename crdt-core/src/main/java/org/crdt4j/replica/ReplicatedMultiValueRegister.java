@@ -6,8 +6,8 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.register.MultiValueRegister;
 
 /**
- * A handle of a register that keeps all concurrent values until the next assignment by a replica that has them. Thread-safe. See {@link
- * MultiValueRegister}.
+ * A handle of a register that keeps all concurrent values until a replica that has seen them assigns again. Thread-safe. See
+ * {@link MultiValueRegister}.
  *
  * @param <V> the value; it must be immutable, and of a class that the codec knows
  */
@@ -21,17 +21,17 @@ public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueC
     }
 
     /**
-     * The values that were assigned concurrently and last.
+     * Returns the values of the latest concurrent assignments.
      *
-     * @return an immutable copy: none before the first assignment, one as a rule, several after concurrent ones; in the same order
-     *     at every replica
+     * @return an immutable copy: no value before the first assignment, usually one, and several after concurrent assignments; in the same
+     * order at every replica
      */
     public Set<V> values() {
         return current();
     }
 
     /**
-     * Assigns a value, in place of all that are seen here.
+     * Assigns a value that replaces all values seen here.
      *
      * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class
@@ -41,12 +41,12 @@ public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueC
         object.apply(register -> register.assign(value));
     }
 
-    /** Removes all values that are seen here. */
+    /** Removes all values seen here. */
     public void clear() {
         object.update(MultiValueRegister::clear);
     }
 
-    /** Removes the register, as far as it was seen here; what is assigned concurrently survives. */
+    /** Deletes the register with the values seen here; concurrent assignments survive. */
     public void delete() {
         deleteObject();
     }

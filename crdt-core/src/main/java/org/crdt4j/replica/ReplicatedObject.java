@@ -14,12 +14,12 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.objects.Admission;
 
 /**
- * A handle of a named object of any type. Thread-safe. The object is made when it is first used; a handle stays valid when the object
- * is deleted, and finds it again when it comes back.
+ * A handle of a named object of any type. Thread-safe. The object is created when it is first used; the handle stays valid if it is deleted
+ * and recreated.
  *
  * @param <T> its live object
  * @param <D> its deltas
- * @param <C> its reports of what changed
+ * @param <C> its change reports
  */
 public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
@@ -34,7 +34,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /**
-     * The object's name.
+     * Returns the name of the object.
      *
      * @return the name
      */
@@ -43,8 +43,8 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /**
-     * Asks the object something. The query may read other objects too, and sees all of them as they are at one moment; so it waits until
-     * no change is being made, and no change is made meanwhile.
+     * Runs a query on the object. The query may read other objects too, and sees all in one consistent state; so it waits for running
+     * changes and blocks new ones.
      *
      * @param <R> the answer
      * @param query reads from the object; it must neither change it nor keep it
@@ -54,7 +54,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return access.read(name, type, query);
     }
 
-    /** Asks the object something, by a query that neither waits nor looks at anything else. */
+    /** Runs a query that neither blocks nor reads other objects. */
     <R> R ask(Function<? super T, ? extends R> query) {
         return access.ask(name, type, query);
     }
@@ -75,19 +75,19 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return access.requestRights(name, amount, timeout);
     }
 
-    /** Changes the object, and returns what the mutator answers. */
+    /** Changes the object, and returns the result of the mutator. */
     <R> R change(Function<? super T, ? extends R> mutator) {
         List<R> answer = new ArrayList<>(1);
         apply(crdt -> answer.add(mutator.apply(crdt)));
         return answer.get(0);
     }
 
-    /** Changes the object by mutators that it can take twice, and refuses what could not be sent, before anything is done. */
+    /** Changes the object by mutators that can be run twice; first rejects an update that could not be sent. */
     void updateIfSendable(Consumer<? super T> mutators) {
         updateIfSendable(mutators, false);
     }
 
-    /** The same; the update is known to be short if that is said. */
+    /** Like the other form, with a flag for updates that are known to be short. */
     void updateIfSendable(Consumer<? super T> mutators, boolean isShort) {
         if (!(type instanceof CausalType<?, ?, ?>)) {
             checkUpdate(mutators);
@@ -95,27 +95,27 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         apply(mutators, isShort);
     }
 
-    /** Refuses mutators whose outcome could not be sent, by trying them on an empty object. */
+    /** Tries mutators on an empty object, and rejects them if the result could not be sent. */
     void checkUpdate(Consumer<? super T> mutators) {
         admission().checkUpdate(type, mutators);
     }
 
     /**
-     * Changes the object; all that the mutators do becomes one event.
+     * Changes the object; all changes of the mutators become one event.
      *
-     * @param mutators calls mutators of the object, does not keep it, and does nothing else with the replica but read; if it throws,
-     *     what it did before stays, and is sent
-     * @throws IllegalArgumentException if a value cannot be encoded: the mutator that was to take it changes nothing
-     * @throws org.crdt4j.error.LimitExceededException if a single value is too large, which changes nothing either. All together may be larger than
-     *     a message; peers then ask for them
-     * @throws IllegalStateException if a value cannot be encoded and the type has no dots: it keeps the value, and cannot be sent any
-     *     more; the handles of the built-in types refuse such a value before
+     * @param mutators calls mutators of the object; it must not keep the object, and may only read the rest of the replica. If it throws, its
+     * earlier changes stay and are sent
+     * @throws IllegalArgumentException if a value cannot be encoded; that mutator changes nothing
+     * @throws org.crdt4j.error.LimitExceededException if a single value is too large; that mutator changes nothing. All values together may be
+     * larger than a message; peers then request them
+     * @throws IllegalStateException if a value cannot be encoded and the type has no dots: the object keeps the value and can no longer be sent.
+     * The handles of the built-in types reject such a value first
      */
     public void update(Consumer<? super T> mutators) {
         access.updateChecked(name, type, mutators);
     }
 
-    /** The same, by mutators whose values are known to be sendable, and short if that is said. */
+    /** Changes the object by mutators whose values are known to be sendable, and short if the flag is set. */
     void apply(Consumer<? super T> mutators, boolean isShort) {
         if (isShort) {
             access.updateSmall(name, type, mutators);
@@ -124,7 +124,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         }
     }
 
-    /** The same, by mutators whose values are known to be sendable. */
+    /** Changes the object by mutators whose values are known to be sendable. */
     void apply(Consumer<? super T> mutators) {
         access.update(name, type, mutators);
     }
@@ -133,7 +133,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
      * Removes everything that this replica has seen in the object; a concurrent change survives, except in an {@linkplain
      * ReplicatedOperations#delete operation-based object}.
      *
-     * @throws IllegalStateException if the object's type has no dots, as plain counters
+     * @throws IllegalStateException if the object's type has no dots, such as a plain counter
      */
     public void delete() {
         access.delete(name, type);
@@ -142,7 +142,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     /**
      * Calls a listener with each change, local or from a peer, exactly once and in order.
      *
-     * @param listener takes the changes; called outside of any lock, see {@link ListenerCalls}; if it throws, that is logged and counted and nothing else happens
+     * @param listener receives the changes; called outside of any lock, see {@link ListenerCalls}; exceptions are logged and counted, and have no other effect
      * @return ends it
      */
     @SuppressWarnings("unchecked")
@@ -152,10 +152,10 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     }
 
     /**
-     * Has the value reported now, then each change of it, without a gap.
+     * Reports the current value and then each change, without a gap.
      *
-     * @param first takes the present value, as {@link Crdt#value} gives it
-     * @param listener takes the changes after it
+     * @param first receives the current value, as {@link Crdt#value} returns it
+     * @param listener receives the later changes
      * @return ends it
      */
     @SuppressWarnings("unchecked")

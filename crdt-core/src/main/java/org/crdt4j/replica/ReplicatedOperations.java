@@ -15,15 +15,14 @@ import org.crdt4j.op.SourceId;
 import org.crdt4j.op.SourcePartition;
 
 /**
- * A handle of an object of an operation-based type: a movable tree, a type of your own by its operations, or the operation-based form
- * of a type that has both. Thread-safe. See {@link OperationObject}.
+ * A handle of an object of an operation-based type: a movable tree, your own operation-based type, or the operation-based form of a
+ * built-in type. Thread-safe. See {@link OperationObject}.
  *
- * <p>Operations take effect in causal order. One that comes before another that its author had seen is kept, passed on, and {@linkplain
- * #pending waits}.
+ * <p>Operations take effect in causal order. One that arrives before a dependency is kept, forwarded, and {@linkplain #pending waits}.
  *
  * @param <T> the live objects of the type
  * @param <O> its operations
- * @param <C> its reports of what changed
+ * @param <C> its change reports
  */
 public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object, C> {
 
@@ -32,30 +31,30 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     }
 
     /**
-     * Makes an operation.
+     * Prepares and applies an operation.
      *
-     * @param prepare calls one of the object's own methods and returns its operation; does nothing else with the replica but read
-     * @throws IllegalArgumentException if the operation cannot be encoded; then nothing happened
+     * @param prepare calls one of the object's own methods and returns its operation; it may only read the rest of the replica
+     * @throws IllegalArgumentException if the operation cannot be encoded; nothing is changed
      */
     public abstract void update(Function<? super T, ? extends O> prepare);
 
     /**
-     * Takes an event of a log, as often and in whatever order it comes: it counts once among all replicas, whichever of them take it. What {@link
-     * SourceConsumer#accept} says holds here, also of operations that take away. The log must have no holes: what comes after a hole
-     * waits. So this object must take every event of the log; to count by key, let an {@link OpCounterMap} take them all.
+     * Applies an event of a log exactly once across all replicas, however often, in whatever order and at whichever replicas it arrives. The
+     * rules of {@link SourceConsumer#accept} apply, including those for operations that remove. The log must have no gaps, since events after a
+     * gap wait. So this object must get every event of the log; to count by key, give them all to an {@link OpCounterMap}.
      *
      * @param event its place in the log
      * @param eventTime its own time
      * @param prepare calls one of the object's own methods on an empty object and returns its operation, from the event alone
      * @return whether it is new; if not, it has taken effect or waits
-     * @throws org.crdt4j.error.LimitExceededException if there is no room for it to wait, or its time is too far in the future; nothing
-     *     has changed
-     * @throws IllegalArgumentException if the operation cannot be encoded; then nothing happened
+     * @throws org.crdt4j.error.LimitExceededException if there is no room for it to wait, or its time is too far in the future; nothing is
+     * changed
+     * @throws IllegalArgumentException if the operation cannot be encoded; nothing is changed
      */
     public abstract boolean accept(SourceId event, Instant eventTime, Function<? super T, ? extends O> prepare);
 
     /**
-     * Where to read a partition on after a restart, or when it is handed over.
+     * Returns where to continue reading a partition after a restart or a reassignment.
      *
      * @param source the partition
      * @return the offset after the last event that took effect here, 0 if none did
@@ -63,7 +62,7 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     public abstract long position(SourcePartition source);
 
     /**
-     * Asks the object something.
+     * Runs a query on the object.
      *
      * @param <R> the answer
      * @param query reads from the object; it must neither change it nor keep it
@@ -72,7 +71,7 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     public abstract <R> R read(Function<? super T, ? extends R> query);
 
     /**
-     * The value now, as the type gives it.
+     * Returns the current value, as the type defines it.
      *
      * @return an immutable copy
      */
@@ -101,20 +100,20 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     public abstract long generation();
 
     /**
-     * How many operations are here and cannot take effect yet.
+     * Returns the number of received operations that cannot take effect yet.
      *
      * @return their number
      */
     public abstract int pending();
 
     /**
-     * The operations that those wait for.
+     * Returns the operations that the pending ones wait for.
      *
-     * @return their names, as numbered among the operations of this object
+     * @return their dots, in the numbering of this object's operations
      */
     public abstract CausalContext missing();
 
-    /** Knows how operations are kept, which an application has nothing to do with. */
+    /** Hides the type parameter of the state from applications. */
     static final class Over<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> extends ReplicatedOperations<T, O, C> {
 
         private final ReplicatedObject<OperationObject<T, O, S, C>, OperationLog<O, S>, C> object;

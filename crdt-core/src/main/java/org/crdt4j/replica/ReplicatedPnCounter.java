@@ -6,7 +6,7 @@ import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.ValueChange;
 
 /**
- * A handle of a counter that goes up and down, and can be neither reset nor deleted. Concurrent changes all count. Thread-safe. See
+ * A handle of a counter that goes up and down and cannot be reset or deleted. Concurrent changes all count. Thread-safe. See
  * {@link PnCounter}.
  */
 public final class ReplicatedPnCounter extends CounterHandle {
@@ -23,27 +23,27 @@ public final class ReplicatedPnCounter extends CounterHandle {
         return object.ask(PnCounter::bigValue);
     }
 
-    /** Takes one away. */
+    /** Subtracts one. */
     public void decrement() {
         increment(-1);
     }
 
     /**
-     * Takes some away.
+     * Subtracts a number.
      *
-     * @param amount how many; 0 does nothing
-     * @throws ArithmeticException if what this replica has taken away in all would not fit into a {@code long}; nothing is counted
+     * @param amount the number to add; 0 does nothing
+     * @throws ArithmeticException if this replica's total decrements would not fit into a {@code long}; the counter is then unchanged
      */
     public void decrement(long amount) {
         increment(Math.negateExact(amount));
     }
 
     /**
-     * Adds some, or takes some away.
+     * Adds a number, which may be negative.
      *
-     * @param amount how many, negative to take away; 0 does nothing
-     * @throws ArithmeticException if what this replica has added, or taken away, in all would not fit into a {@code long}; nothing is
-     *     counted
+     * @param amount the number to add, negative to subtract; 0 does nothing
+     * @throws ArithmeticException if this replica's total increments or decrements would not fit into a {@code long}; the counter is then
+     * unchanged
      */
     @Override
     public void increment(long amount) {

@@ -11,7 +11,7 @@ import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.register.LastWriterWinsRegister;
 
 /**
- * A handle of a register in which the newest write wins. Thread-safe. Its reports name overruled writes too. See
+ * A handle of a register in which the newest write wins. Thread-safe. Its change reports include overruled writes. See
  * {@link LastWriterWinsRegister}.
  *
  * @param <V> the value; it must be immutable, and of a class that the codec knows
@@ -27,16 +27,16 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     }
 
     /**
-     * The value.
+     * Returns the value.
      *
-     * @return the value now, empty if there is none
+     * @return the current value, empty if there is none
      */
     public Optional<V> value() {
         return current();
     }
 
     /**
-     * Assigns a value now.
+     * Assigns a value with the present time.
      *
      * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class
@@ -47,10 +47,10 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     }
 
     /**
-     * Assigns a value as of a given time, for events that carry their own; an older write never replaces a newer one.
+     * Assigns a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
      * @param value the value
-     * @param time when the event happened
+     * @param time the time of the event
      * @throws IllegalArgumentException if the codec does not know the value's class, or the time is too far in the future
      */
     public void assign(V value, HybridTimestamp time) {
@@ -60,22 +60,22 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     }
 
     /**
-     * Assigns a value as of a given time, for events that carry their own; an older write never replaces a newer one.
+     * Assigns a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
      * @param value the value
-     * @param time when the event happened; counts in milliseconds
+     * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the value's class, or the time is before 1970 or too far in the future
      */
     public void assign(V value, Instant time) {
         assign(value, HybridTimestamp.of(time));
     }
 
-    /** Removes the value, as far as it was seen here. */
+    /** Removes the value, and cancels the writes seen here. */
     public void clear() {
         object.update(LastWriterWinsRegister::clear);
     }
 
-    /** Removes the register, as far as it was seen here; what is assigned concurrently survives. */
+    /** Deletes the register with the values seen here; concurrent assignments survive. */
     public void delete() {
         deleteObject();
     }

@@ -14,7 +14,7 @@ import org.crdt4j.log.Reservation;
 import org.crdt4j.log.Reservations;
 
 /**
- * A handle of a stock that can be oversold, with a ledger that decides, equally at every replica, which reservations are served and which
+ * A handle of a stock that can be oversold, with a ledger that decides, alike at every replica, which reservations are served and which
  * need a compensation. Thread-safe. See {@link Reservations}.
  */
 public final class ReplicatedReservations extends Handle<Reservations.Book, Reservations.Change> {
@@ -27,21 +27,21 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * Adds to the stock now.
+     * Adds to the stock with the present time.
      *
-     * @param units how many, at least 1
-     * @throws IllegalArgumentException if it is less
+     * @param units the number of units, at least 1
+     * @throws IllegalArgumentException if it is less than 1
      */
     public void restock(long units) {
         object.update(ledger -> ledger.restock(units));
     }
 
     /**
-     * Adds to the stock as of a given time, for events that carry their own.
+     * Adds to the stock with a given time, for events that carry their own.
      *
-     * @param units how many, at least 1
-     * @param time when it happened
-     * @throws IllegalArgumentException if there are less, or the time is too far in the future
+     * @param units the number of units, at least 1
+     * @param time the time of the event
+     * @throws IllegalArgumentException if the units are less than 1, or the time is too far in the future
      */
     public void restock(long units, HybridTimestamp time) {
         object.admission().checkTime(time);
@@ -49,36 +49,35 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * Adds to the stock as of a given time, for events that carry their own.
+     * Adds to the stock with a given time, for events that carry their own.
      *
-     * @param units how many, at least 1
-     * @param time when it happened; counts in milliseconds
-     * @throws IllegalArgumentException if there are less, or the time is before 1970 or too far in the future
+     * @param units the number of units, at least 1
+     * @param time the time of the event, used to the millisecond
+     * @throws IllegalArgumentException if the units are less than 1, or the time is before 1970 or too far in the future
      */
     public void restock(long units, Instant time) {
         restock(units, HybridTimestamp.of(time));
     }
 
     /**
-     * Reserves now. It is recorded whether or not the stock suffices: if it does not, the reservation stands in line, and is accepted as
-     * soon as an earlier restocking gets known. To send a customer away for good, use {@link #reserveIfAvailable(long)}.
+     * Reserves with the present time. The reservation is recorded even if the stock is insufficient; it is then accepted as soon as an
+     * earlier restocking arrives. To refuse a customer finally, use {@link #reserveIfAvailable(long)}.
      *
-     * @param units how many, at least 1; all of them or none
-     * @return the reservation, with what is decided about it as far as is known here; that may change until it is {@linkplain #settled
-     *     settled}
-     * @throws IllegalArgumentException if there are less units
+     * @param units the number of units, at least 1; all or none are served
+     * @return the reservation, with the current decision at this replica; it may change until it is {@linkplain #settled settled}
+     * @throws IllegalArgumentException if the units are less than 1
      */
     public Reservation reserve(long units) {
         return object.change(ledger -> decided(ledger, ledger.reserve(units)));
     }
 
     /**
-     * Reserves as of a given time, for events that carry their own.
+     * Reserves with a given time, for events that carry their own.
      *
-     * @param units how many, at least 1; all of them or none
-     * @param time when it happened
-     * @return the reservation, with what is decided about it as far as is known here
-     * @throws IllegalArgumentException if there are less units, or the time is too far in the future
+     * @param units the number of units, at least 1; all or none are served
+     * @param time the time of the event
+     * @return the reservation, with the current decision at this replica
+     * @throws IllegalArgumentException if the units are less than 1, or the time is too far in the future
      */
     public Reservation reserve(long units, HybridTimestamp time) {
         object.admission().checkTime(time);
@@ -86,24 +85,24 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * Reserves as of a given time, for events that carry their own.
+     * Reserves with a given time, for events that carry their own.
      *
-     * @param units how many, at least 1; all of them or none
-     * @param time when it happened; counts in milliseconds
-     * @return the reservation, with what is decided about it as far as is known here
-     * @throws IllegalArgumentException if there are less units, or the time is before 1970 or too far in the future
+     * @param units the number of units, at least 1; all or none are served
+     * @param time the time of the event, used to the millisecond
+     * @return the reservation, with the current decision at this replica
+     * @throws IllegalArgumentException if the units are less than 1, or the time is before 1970 or too far in the future
      */
     public Reservation reserve(long units, Instant time) {
         return reserve(units, HybridTimestamp.of(time));
     }
 
     /**
-     * Reserves now, unless the stock does not suffice as far as is known here. Then nothing is recorded, so a refused customer is not
-     * served later. An accepted one can still be owed a {@linkplain #compensations compensation}.
+     * Reserves with the present time if the stock known here is sufficient. Otherwise nothing is recorded, so a refused customer is not
+     * served later. An accepted reservation can still need a {@linkplain #compensations compensation}.
      *
-     * @param units how many, at least 1; all of them or none
+     * @param units the number of units, at least 1; all or none are served
      * @return the reservation; empty if it was refused
-     * @throws IllegalArgumentException if there are less units
+     * @throws IllegalArgumentException if the units are less than 1
      */
     public Optional<Reservation> reserveIfAvailable(long units) {
         return object.change(ledger -> {
@@ -113,12 +112,12 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * Reserves as of a given time, unless what was left at that time does not suffice as far as is known here. Then nothing is recorded.
+     * Reserves with a given time if the stock known here was sufficient at that time. Otherwise nothing is recorded.
      *
-     * @param units how many, at least 1; all of them or none
-     * @param time when it happened
+     * @param units the number of units, at least 1; all or none are served
+     * @param time the time of the event
      * @return the reservation; empty if it was refused
-     * @throws IllegalArgumentException if there are less units, or the time is too far in the future
+     * @throws IllegalArgumentException if the units are less than 1, or the time is too far in the future
      */
     public Optional<Reservation> reserveIfAvailable(long units, HybridTimestamp time) {
         object.admission().checkTime(time);
@@ -128,12 +127,12 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * Reserves as of a given time, unless what was left at that time does not suffice as far as is known here. Then nothing is recorded.
+     * Reserves with a given time if the stock known here was sufficient at that time. Otherwise nothing is recorded.
      *
-     * @param units how many, at least 1; all of them or none
-     * @param time when it happened; counts in milliseconds
+     * @param units the number of units, at least 1; all or none are served
+     * @param time the time of the event, used to the millisecond
      * @return the reservation; empty if it was refused
-     * @throws IllegalArgumentException if there are less units, or the time is before 1970 or too far in the future
+     * @throws IllegalArgumentException if the units are less than 1, or the time is before 1970 or too far in the future
      */
     public Optional<Reservation> reserveIfAvailable(long units, Instant time) {
         return reserveIfAvailable(units, HybridTimestamp.of(time));
@@ -144,16 +143,16 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * The units that a reservation made now could get, as far as is known here.
+     * Returns the units that a new reservation could get, as far as it is known here.
      *
-     * @return what is left of the stock, never below 0
+     * @return the remaining stock, never below 0
      */
     public BigInteger available() {
         return object.ask(Reservations::available);
     }
 
     /**
-     * What is left, and all reservations.
+     * Returns the remaining stock and all reservations.
      *
      * @return an immutable copy
      */
@@ -162,57 +161,57 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * What is decided about a reservation, as far as is known here.
+     * Returns the current decision on a reservation at this replica.
      *
      * @param reservation its id
-     * @return the decision, empty if the reservation is not here
+     * @return the decision, empty if the reservation is unknown here
      */
     public Optional<Reservation> decision(Dot reservation) {
         return object.ask(ledger -> ledger.decision(reservation));
     }
 
     /**
-     * The reservations whose decisions no event at or after a watermark can change.
+     * Returns the reservations whose decisions no event at or after a watermark can change.
      *
-     * @param watermark a time before which no replica makes events any more, as far as they have not come
-     * @return those made before it, in order; an immutable copy
+     * @param watermark a time before which no replica creates events any more and before which all events have arrived
+     * @return an immutable copy of the reservations before the watermark, in order
      */
     public List<Reservation> settled(HybridTimestamp watermark) {
         return object.ask(ledger -> ledger.settled(watermark));
     }
 
     /**
-     * The reservations whose decisions no event at or after a watermark can change.
+     * Returns the reservations whose decisions no event at or after a watermark can change.
      *
-     * @param watermark a time before which no replica makes events any more, as far as they have not come
-     * @return those made before it, in order; an immutable copy
+     * @param watermark a time before which no replica creates events any more and before which all events have arrived
+     * @return an immutable copy of the reservations before the watermark, in order
      */
     public List<Reservation> settled(Instant watermark) {
         return settled(HybridTimestamp.of(watermark));
     }
 
     /**
-     * The reservations whose decisions may still change.
+     * Returns the reservations whose decisions may still change.
      *
      * @param watermark see {@link #settled}
-     * @return those made at it or later, in order; an immutable copy
+     * @return an immutable copy of the reservations at or after the watermark, in order
      */
     public List<Reservation> tentative(HybridTimestamp watermark) {
         return object.ask(ledger -> ledger.tentative(watermark));
     }
 
     /**
-     * The reservations whose decisions may still change.
+     * Returns the reservations whose decisions may still change.
      *
      * @param watermark see {@link #settled}
-     * @return those made at it or later, in order; an immutable copy
+     * @return an immutable copy of the reservations at or after the watermark, in order
      */
     public List<Reservation> tentative(Instant watermark) {
         return tentative(HybridTimestamp.of(watermark));
     }
 
     /**
-     * What is owed for settled reservations that were rejected; the same at every replica, and whenever it is asked for.
+     * Returns the compensations for settled reservations that were rejected; the same at every replica and in every call.
      *
      * @param watermark see {@link #settled}
      * @return one for each settled rejected reservation, in order; an immutable copy
@@ -222,7 +221,7 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
     }
 
     /**
-     * What is owed for settled reservations that were rejected; the same at every replica, and whenever it is asked for.
+     * Returns the compensations for settled reservations that were rejected; the same at every replica and in every call.
      *
      * @param watermark see {@link #settled}
      * @return one for each settled rejected reservation, in order; an immutable copy
@@ -231,7 +230,7 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
         return compensations(HybridTimestamp.of(watermark));
     }
 
-    /** Removes the ledger, with everything that was seen here; what is entered concurrently survives. */
+    /** Deletes the ledger with all entries seen here; concurrent entries survive. */
     public void delete() {
         deleteObject();
     }

@@ -31,7 +31,7 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     }
 
     /**
-     * Adds text at the end.
+     * Appends text.
      *
      * @param text the text to add
      * @throws IllegalArgumentException if the text contains half a surrogate pair

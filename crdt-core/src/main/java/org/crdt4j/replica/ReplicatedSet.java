@@ -12,9 +12,9 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.SetChange;
 
 /**
- * A handle of a set to which elements are added and from which they are removed. Of concurrent changes to one element, adding wins with
- * {@link Replica#set}, removing with {@link Replica#removeWinsSet}, and the newest with {@link Replica#lastWriterWinsSet}. With {@link
- * Replica#twoPhaseSet} a removed element never returns. Thread-safe.
+ * A handle of a set that supports adding and removing. Of concurrent changes to one element, adding wins with {@link Replica#set}, removing
+ * with {@link Replica#removeWinsSet}, and the newest with {@link Replica#lastWriterWinsSet}. With {@link Replica#twoPhaseSet}, a removed
+ * element can never be added again. Thread-safe.
  *
  * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
@@ -38,8 +38,7 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
     }
 
     /**
-     * Removes an element. If adding wins, one that is added concurrently elsewhere stays; else the remove counts even if the element is
-     * not there.
+     * Removes an element. If adding wins, a concurrent add stays; in the other sets, the remove is recorded even if the element is absent.
      *
      * @param element the element
      * @throws IllegalArgumentException if the codec does not know its class
@@ -58,13 +57,13 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
         remove.accept(checked(elements));
     }
 
-    /** Removes every element that is seen here. */
+    /** Removes every element that this replica has seen. */
     public void clear() {
         clear.run();
     }
 
     /**
-     * Removes the set, with everything that was seen here; what is added concurrently survives.
+     * Deletes the set with all elements seen here; concurrent adds survive.
      *
      * @throws IllegalStateException if it is a two-phase set, which remembers removed elements permanently
      */

@@ -5,8 +5,8 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.register.StageRegister;
 
 /**
- * A handle of a register that goes through stages and never back: an order, a payment, a job. Concurrent advances on different paths
- * lead to the first stage after both. Thread-safe. See {@link StageRegister}.
+ * A handle of a register that moves through stages and never back: an order, a payment, a job. Concurrent advances on different paths lead
+ * to the first stage after both. Thread-safe. See {@link StageRegister}.
  */
 public final class ReplicatedStageRegister extends Handle<String, ValueChange<String>> {
 
@@ -18,7 +18,7 @@ public final class ReplicatedStageRegister extends Handle<String, ValueChange<St
     }
 
     /**
-     * The stage that is reached.
+     * Returns the current stage.
      *
      * @return its name
      */
@@ -27,10 +27,10 @@ public final class ReplicatedStageRegister extends Handle<String, ValueChange<St
     }
 
     /**
-     * Whether a stage is reached. Once true, it stays so.
+     * Returns whether a stage has been reached. Once true, it stays true.
      *
      * @param stage its name
-     * @return whether the present stage is this one or comes after it
+     * @return whether the current stage is this one or a later one
      * @throws IllegalArgumentException if there is no such stage
      */
     public boolean hasReached(String stage) {
@@ -38,7 +38,7 @@ public final class ReplicatedStageRegister extends Handle<String, ValueChange<St
     }
 
     /**
-     * Goes on to a stage; if that is on another path than the present one, to the first stage after both.
+     * Advances to a stage; if that is on another path than the current one, to the first stage after both.
      *
      * @param stage its name
      * @throws IllegalArgumentException if there is no such stage

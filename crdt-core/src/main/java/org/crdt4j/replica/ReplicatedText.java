@@ -32,7 +32,7 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     }
 
     /**
-     * Adds text at the end.
+     * Appends text.
      *
      * @param text the text to add
      * @throws IllegalArgumentException if the text contains half a surrogate pair

@@ -22,16 +22,16 @@ import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
-/** Lets replicas depart: others, which are retired, and this one itself, which then goes on under a new identity. Guarded by the replica's lock. */
+/** Retires other replicas, and gives this one a new identity when it was retired or duplicated. Guarded by the replica's lock. */
 final class RetirementCoordinator {
 
-    /* What a replica has made under its old identity keeps its numbers, here and everywhere, so nothing can count twice, and whoever
-     * lacks some of it gets it by an answer as ever. Only who acts under a retired identity is refused. */
+    /* The events of an old identity keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
+     * normal answer. Only a replica that still uses a retired identity is refused. */
 
-    /* Two that act under one identity may both notice it, and must not both take the same next one. */
+    /* Two replicas with one identity may both detect that, and must not both take the same next one. */
     private static final int FAR = 1 << 20;
 
-    /* Each new identity costs a snapshot, and a peer of ill will can feign another replica in every message. */
+    /* Each new identity costs a snapshot, and a malicious peer can fake a duplicate in every message. */
     private static final long PAUSE_MILLIS = 60_000;
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
@@ -46,8 +46,8 @@ final class RetirementCoordinator {
     private long tiredUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
 
-    /* Who had this storage before and ended uncleanly, until it is retired. Not before a peer was heard: another replica may have this
-     * identity, and that has to come out before the first event. */
+    /* The previous identity of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
+     * another replica may have this identity, which must be detected before the first event. */
     private @Nullable ReplicaId predecessor;
 
     RetirementCoordinator(
@@ -73,17 +73,18 @@ final class RetirementCoordinator {
         return succession;
     }
 
-    /** Has to be called when everything stored is back; says whose the storage was, if that one is gone. */
+    /** Must be called after recovery, with the previous identity of the storage if that one is gone. */
     void opened(@Nullable ReplicaId before) {
-        state.visibility().publish(); // what a snapshot brought is complete
+        state.visibility().publish(); // the content of the snapshot is complete
         lastEventAtFirst = state.lastEvent();
         goOnIfRetired();
         predecessor = state.id().equals(before) ? null : before;
     }
 
     /**
-     * Takes a message; if it shows that somebody else acts under this identity, again under a new one. Not if this replica has made events
-     * itself since it was opened: others may know the same numbers for something else, and then it must not tell of them under any identity.
+     * Receives a message; if it shows that another replica uses this identity, receives it again under a new one. This is not done if this
+     * replica has made events since it was opened: peers may know the same numbers for other changes, so it must not publish them under any
+     * identity.
      */
     Response receiving(Supplier<Response> receiver) {
         try {
@@ -114,7 +115,7 @@ final class RetirementCoordinator {
         return new ReplicaId(next.id(), Math.addExact(next.incarnation(), further));
     }
 
-    /** Retires a replica and its incarnations before. */
+    /** Retires a replica and its earlier incarnations. */
     void retire(ReplicaId gone) {
         if (gone.id() == state.id().id() && gone.incarnation() >= state.id().incarnation()) {
             throw new IllegalArgumentException(
@@ -143,7 +144,7 @@ final class RetirementCoordinator {
                 .orElseGet(() -> state.prepare(Retirements.OBJECT, GrowOnlySet.<String>type()));
     }
 
-    /** Retires those again whom this replica has retired and of whom more has come to light since, and the one before it in its storage. */
+    /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
     void followUp() {
         VersionVector version = state.shortVersion();
         List<ReplicaId> again = version.origins().stream()
@@ -158,8 +159,8 @@ final class RetirementCoordinator {
         }
     }
 
-    /* Not before the version covers it: then it also has the incarnations that there may have been since. The last word as the one
-     * before is what that one has made, which nobody else knows for sure. */
+    /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its
+     * final event number, which no other replica knows for certain. */
     private void goOnIfRetired() {
         ReplicaId before = state.id();
         if (state.retirements().contains(before) && state.retirements().isCovered(before, state.version())) {
@@ -183,7 +184,7 @@ final class RetirementCoordinator {
         lastEventAtFirst = lastEvent;
     }
 
-    /* the identity is kept before any event bears it */
+    /* the identity is stored before any event uses it */
     private void become(ReplicaId next) {
         ReplicaId before = state.id();
         long lastEvent = state.lastEvent();

@@ -30,15 +30,15 @@ import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.set.AddWinsSet;
 
-/** Asks other replicas for rights of bounded counters, and transfers rights to replicas that ask. */
+/** Requests rights of bounded counters from other replicas, and transfers rights on request. */
 final class RightsRequests {
 
-    /* A request is an element of an internal set. So it travels like any other change, also by way of replicas that do not know requests.
-     * It names the one replica that is to answer, so that the same rights are not given twice. That replica transfers what it has, up to
-     * the amount, and removes the request. The replica that asked removes what was not answered, and then asks others. A request that is left
-     * over because its author has ended is ignored after its time: the rights would be lost. */
+    /* A request is an element of an internal set, so it spreads like any other change, even through replicas that do not know requests. It
+     * names the one replica that should answer, so that the rights are not given twice. That replica transfers what it has, up to the
+     * amount, and removes the request. The requester removes unanswered requests and then asks other replicas. An expired request is
+     * ignored: its author may have ended, and the rights would be lost. */
 
-    /** The object that has the requests; no application sees it. */
+    /** The name of the internal object that holds the requests. */
     static final String OBJECT = "\u0000rights";
 
     private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
@@ -50,7 +50,7 @@ final class RightsRequests {
     private final InstantSource time;
     private final List<Waiter> waiting = new ArrayList<>();
 
-    /* at which clock of the set all requests were answered */
+    /* the clock of the set when all requests were last answered */
     private VersionVector readAt = VersionVector.empty();
 
     RightsRequests(ReplicaState state, ReplicaLock replicaLock, Updates updates, InstantSource time) {
@@ -62,14 +62,14 @@ final class RightsRequests {
 
     private record Waiter(String counter, BigInteger amount, List<Request> requests, CountDownLatch enough) {}
 
-    /* until: the last time at which it may be answered, in milliseconds by the clock of the taker */
+    /* until: the deadline for an answer, in milliseconds by the taker's clock */
     private record Request(ReplicaId giver, ReplicaId taker, long amount, long until, String counter) {
 
         String toText() {
             return giver + " " + taker + " " + amount + " " + until + " " + counter;
         }
 
-        /* what is no request is passed over: a later version may put something else there */
+        /* other elements are ignored: a later release may add new kinds */
         static Optional<Request> parse(Object element) {
             String[] parts = element instanceof String text ? text.split(" ", 5) : new String[0];
             if (parts.length < 5) {
@@ -94,7 +94,7 @@ final class RightsRequests {
         }
     }
 
-    /** Has other replicas transfer rights until this one has as many as wanted; returns whether it has. To be called without the lock. */
+    /** Requests rights until this replica has the given amount; returns whether it has. Must be called without the lock. */
     boolean request(String counter, BigInteger amount, Duration timeout) throws InterruptedException {
         long left = TimeUnit.NANOSECONDS.convert(timeout);
         long round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / FEWEST_ROUNDS));
@@ -118,7 +118,7 @@ final class RightsRequests {
         }
     }
 
-    /* Nothing to wait for if there is enough, or if all replicas together have too little. */
+    /* Returns no waiter if this replica has enough rights, or if all replicas together have too few. */
     private Optional<Waiter> ask(String counter, BigInteger amount, long nanos, Set<ReplicaId> silent) {
         BigInteger lacking = amount.subtract(own(counter));
         Map<ReplicaId, BigInteger> rights = counter(counter)
@@ -166,7 +166,7 @@ final class RightsRequests {
         return unanswered.isEmpty();
     }
 
-    /** Answers what has been asked by a message, and wakes threads that have got enough by it. Callers hold the lock. */
+    /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. Callers hold the lock. */
     void look() {
         ObjectEntry<?, ?, ?> entry = state.find(OBJECT).orElse(null);
         if (entry != null && !entry.clock().vector().equals(readAt)) {

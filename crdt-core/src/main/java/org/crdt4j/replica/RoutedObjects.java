@@ -17,8 +17,8 @@ import org.crdt4j.replica.objects.ObjectNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects that are spread over several replicas by their names. For code that opens a replica when one of its objects is used, and closes it later:
- * handles and listeners are of an object, not of a replica, and go on with the next one. Thread-safe.
+ * Objects that are distributed over several replicas by name, for code that opens a replica on demand and closes it later. Handles and listeners
+ * belong to an object, not to a replica, and continue with the next one. Thread-safe.
  */
 public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
@@ -27,21 +27,21 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     private final ObjectAccess access = new Access();
     private final Set<Kept<?, ?, ?>> listening = ConcurrentHashMap.newKeySet();
 
-    /** For subclasses. */
+    /** Creates an instance; for subclasses. */
     protected RoutedObjects() {}
 
     /**
-     * Lends out the replica that has an object, and opens it if need be.
+     * Runs a function on the replica that holds an object, and opens that replica if necessary.
      *
      * @param <R> the result
      * @param object the name of the object
-     * @param use uses the replica, which stays open meanwhile
-     * @return what the use has returned
+     * @param use uses the replica, which stays open during the call
+     * @return the result of the function
      */
     protected abstract <R> R with(String object, Function<? super Replica, ? extends R> use);
 
     /**
-     * Keeps the replica of an object open, for a listener. Another one may take its place, see {@link #replaced}.
+     * Keeps the replica of an object open, for a listener. Another replica may replace it, see {@link #replaced}.
      *
      * @param object the name of the object
      * @return ends it
@@ -49,7 +49,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     protected abstract Subscription keepOpen(String object);
 
     /**
-     * Refuses two objects that cannot be changed by one update.
+     * Rejects two objects that cannot be changed in one update.
      *
      * @param object the name that was given to {@link #update}
      * @param other the name of another object that is used in the update
@@ -58,10 +58,10 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     protected abstract void checkTogether(String object, String other);
 
     /**
-     * Has listeners go on at another replica. They are told first what is different there.
+     * Moves listeners to another replica. They first receive the difference between the two.
      *
-     * @param before the replica before; it may be closed
-     * @param after the one that has taken its place
+     * @param before the previous replica; it may be closed
+     * @param after its replacement
      */
     protected final void replaced(Replica before, Replica after) {
         listening.forEach(each -> each.move(before, after));
@@ -76,11 +76,11 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     }
 
     /**
-     * Changes several objects of one replica as one event, as {@link Replica#update}.
+     * Changes several objects of one replica as one event, like {@link Replica#update}.
      *
      * @param object the name of one of them
      * @param changes changes objects that it gets from the transaction
-     * @throws IllegalArgumentException if an object in it is at another replica; nothing was done
+     * @throws IllegalArgumentException if one of the objects is at another replica; nothing is changed
      */
     public void update(String object, Consumer<? super Transaction> changes) {
         ObjectNames.check(object);
@@ -92,11 +92,11 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     }
 
     /**
-     * As {@link #update}, with a result.
+     * Like {@link #update}, with a result.
      *
      * @param <R> the result
      * @param object the name of one of the objects
-     * @param changes changes objects that it gets from the transaction, and returns the result, not an object of the transaction
+     * @param changes changes objects that it gets from the transaction, and returns the result, which must not be one of these objects
      * @return the result
      */
     public <R> R updateAndGet(String object, Function<? super Transaction, ? extends R> changes) {
@@ -110,7 +110,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return replica.objects;
     }
 
-    /** A listener, wherever its object is. */
+    /** A listener that follows its object from replica to replica. */
     private final class Kept<T extends Crdt<D, C>, D extends Delta<D>, C> implements Subscription {
 
         private final String object;
@@ -142,7 +142,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             if (over || !replica.equals(before) || before.equals(after)) {
                 return;
             }
-            before.listenerCalls().awaitListeners(PATIENCE); // they are told what it has still to tell
+            before.listenerCalls().awaitListeners(PATIENCE); // the previous replica first delivers its queued changes
             present.close();
             replica = after;
             present = first != null
@@ -150,7 +150,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                     : of(after, type).subscribe(object, type, before.objects, listener);
         }
 
-        /* one that was replaced while this one began */
+        /* handles a replica that was replaced while this subscription started */
         void settle() {
             with(object, current -> {
                 move(replica, current);

@@ -18,7 +18,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.SetChange;
 
 /**
- * What the handles of all sets can do. Thread-safe.
+ * Base class of the handles of sets. Thread-safe.
  *
  * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
@@ -30,7 +30,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     private final BiConsumer<E, Boolean> add;
     private final Consumer<Collection<E>> addAll;
 
-    /* sets have no supertype of their own, since their deltas differ; so a handle is told the methods */
+    /* the sets differ in their deltas, so the handle gets their methods as functions */
     <T extends Crdt<D, SetChange<E>>, D extends Delta<D>> SetHandle(
             ReplicatedObject<T, D, SetChange<E>> object,
             BiPredicate<? super T, Object> contains,
@@ -76,70 +76,70 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     }
 
     /**
-     * Whether an element is in the set.
+     * Returns whether an element is in the set.
      *
      * @param element the element
-     * @return whether it is, now
+     * @return whether it is
      */
     public final boolean contains(Object element) {
         return contains.test(Objects.requireNonNull(element, "element"));
     }
 
     /**
-     * The number of elements.
+     * Returns the number of elements.
      *
-     * @return how many there are now
+     * @return the current size
      */
     public final int size() {
         return size.getAsInt();
     }
 
     /**
-     * Whether there are no elements.
+     * Returns whether the list is empty.
      *
-     * @return whether that is so now
+     * @return whether it has no elements
      */
     public final boolean isEmpty() {
         return size() == 0;
     }
 
-    /** {@return the elements as they are now, in any order; read-only} */
+    /** {@return a read-only iterator over a snapshot of the elements, in any order} */
     @Override
     public final Iterator<E> iterator() {
         return elements().iterator();
     }
 
     /**
-     * The elements as they are now.
+     * Returns a stream over a snapshot of the elements.
      *
-     * @return a stream of them, in any order
+     * @return the stream, in any order
      */
     public final Stream<E> stream() {
         return elements().stream();
     }
 
     /**
-     * The set as it changes, for code that takes a {@link Set}.
+     * Returns a live view, for code that takes a {@link Set}.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the set as it was when it began
+     * @return a read-only view; iterators and streams see the set as it was when they were created
      */
     public final Set<E> view() {
         return elements();
     }
 
     /**
-     * The elements, as they change; the same as {@link #view}.
+     * Returns a live view; the same as {@link #view}.
      *
-     * @return a read-only live view; an iteration, or a stream, sees the set as it was when it began
+     * @return a read-only view; iterators and streams see the set as it was when they were created
      */
     public final Set<E> elements() {
         return new SetView<>(contains, size, this::snapshot);
     }
 
     /**
-     * The elements now.
+     * Returns the current elements.
      *
-     * @return an immutable set; for sets that keep no tombstones taking it costs nothing, but the next change copies the set once
+     * @return an immutable set; for sets without tombstones this takes O(1), and the next change copies the set once
      */
     public final Set<E> snapshot() {
         return current();

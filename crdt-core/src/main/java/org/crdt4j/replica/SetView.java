@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A set as it changes, to be read only; an iteration, or a stream, sees it as it was when it began. */
+/** A read-only live view of a set. Iterators and streams see the set as it was when they were created. */
 final class SetView<E> extends AbstractSet<E> {
 
     private final Predicate<Object> contains;
@@ -38,7 +38,7 @@ final class SetView<E> extends AbstractSet<E> {
         return element != null && contains.test(element);
     }
 
-    /* the one that is inherited asks for the size and for the elements at two different moments */
+    /* the inherited one reads the size and the elements at different times */
     @Override
     public Spliterator<E> spliterator() {
         return snapshot.get().spliterator();

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Code of the application that takes messages or alarms. None of it waits for another one, nor for listeners of objects. Thread-safe; told by callers that hold
- * the replica's lock.
+ * Application code that receives messages or alarms. No sink waits for another, or for the listeners of objects. Thread-safe; callers that publish hold the
+ * replica's lock.
  *
- * @param <T> what it takes
+ * @param <T> the items that a sink receives
  */
 final class Sinks<T> {
 
@@ -39,7 +39,7 @@ final class Sinks<T> {
         return sinks.isEmpty();
     }
 
-    /** Hands something to all of them; it is not made if there are none. */
+    /** Passes an item to all sinks; it is not created if there are none. */
     void tell(Supplier<? extends T> maker) {
         if (sinks.isEmpty()) {
             return;

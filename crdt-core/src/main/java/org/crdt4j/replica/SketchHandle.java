@@ -8,8 +8,8 @@ import org.crdt4j.sketch.Marks;
 import org.crdt4j.sketch.Sketch;
 
 /**
- * What handles of sketches share. Elements are not kept, and cannot be taken out. Those of different kinds differ: {@code 5} and {@code
- * "5"} are two. Thread-safe.
+ * Base class of the handles of sketches. Elements are not stored and cannot be removed. Elements of different kinds differ, so {@code 5}
+ * and {@code "5"} are two elements. Thread-safe.
  *
  * @param <T> the sketch
  */
@@ -28,7 +28,7 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
     }
 
     /**
-     * About how many different elements were added, at any replica.
+     * Returns the estimated number of different elements that were added, at all replicas.
      *
      * @return the estimate now
      */
@@ -66,9 +66,9 @@ public abstract sealed class SketchHandle<T extends Sketch> extends Handle<Long,
     }
 
     /**
-     * Adds some bytes.
+     * Adds a byte array.
      *
-     * @param element the bytes; they are not kept
+     * @param element the bytes; they are not stored
      */
     public final void add(byte[] element) {
         Objects.requireNonNull(element, "element");

@@ -2,30 +2,30 @@
 package org.crdt4j.replica;
 
 /**
- * Takes a snapshot part by part, while the replica goes on. As long as it is not complete, the last snapshot and the records since are what
- * counts. Called like the {@link Storage} that it belongs to: by one thread at a time.
+ * Writes a snapshot in parts while the replica keeps running. Until it is complete, the last snapshot and the later records remain valid.
+ * Like its {@link Storage}, it is called by one thread at a time.
  */
 public interface SnapshotWriter extends AutoCloseable {
 
     /**
-     * Takes the next part.
+     * Adds the next part.
      *
      * @param part the bytes
      */
     void add(byte[] part);
 
     /**
-     * Whether the next part can be taken at once. If not, changes of the application go on without making one;
-     * a thread that takes large messages of peers still makes one. After {@link #complete} it says whether the next snapshot can begin at once.
+     * Returns whether the next part can be added without waiting. If not, local changes continue without writing one; a thread that receives
+     * large messages still does. After {@link #complete}, it returns whether the next snapshot can start without waiting.
      *
-     * @return true, unless a storage takes its time to write what it has
+     * @return true, unless the storage is still writing earlier parts
      */
     default boolean isReady() {
         return true;
     }
 
     /**
-     * Runs the encoding of a large object for this snapshot. A storage with a thread of its own runs it there, so that no update has to. Unlike the other
+     * Runs the encoding of a large object for this snapshot. A storage with its own thread runs it there, so that no update has to. Unlike the other
      * methods, this one may be called by any thread at any time.
      *
      * @param work must be run, now or later; it throws nothing
@@ -34,17 +34,17 @@ public interface SnapshotWriter extends AutoCloseable {
         work.run();
     }
 
-    /** Keeps all parts, one behind the other, in place of the last snapshot and of <em>all</em> records that were appended until now. */
+    /** Replaces the last snapshot and <em>all</em> records appended so far with the concatenated parts. */
     void complete();
 
     /**
-     * Returns when the complete snapshot counts, even if the process ends at once. The replica calls this before it acts under another identity; else a
-     * storage may take its time, as long as the last snapshot and all records are there until then. Other threads may append meanwhile. Does nothing unless a
-     * storage needs it.
+     * Returns when the complete snapshot is durable, even if the process ends immediately. The replica calls this before it uses another identity; otherwise
+     * a storage may finish later, as long as it keeps the last snapshot and all records until then. Other threads may append in the meantime. Does nothing by
+     * default.
      */
     default void settle() {}
 
-    /** Gives up what is not complete; does nothing if it is. */
+    /** Discards the snapshot if it is incomplete; otherwise does nothing. */
     @Override
     void close();
 }

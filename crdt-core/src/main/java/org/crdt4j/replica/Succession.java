@@ -27,34 +27,33 @@ import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes identities from replicas that end to replicas that begin. Versions, clocks and counters have an entry for each identity, so they
- * stay as small as if the same replicas had been there all the time.
+ * Passes identities from replicas that end to replicas that start. Versions, clocks and counters have an entry for each identity, so they
+ * stay as small as if the same replicas had been running all the time.
  *
  * <pre>{@code
  * old.succession().handOver(keeper.id()); // then the keeper gets the last messages of the old one
  * keeper.succession().passOn(fresh.id()); // the fresh one goes on as the old one as soon as it has all that the old one had
  * }</pre>
  *
- * <p>Only replicas without a storage take part: one with a storage is back with its own identity. A node of crdt-net does all this by
- * itself. Thread-safe.
+ * <p>Only replicas without a storage take part: one with a storage restarts with its own identity. A node of crdt-net does all this
+ * automatically. Thread-safe.
  */
 public final class Succession {
 
-    /* Each identity that was ever handed over is an element of an internal set, "ID=LIVES OWNER": how many replicas have acted under it,
-     * and to whom it belongs. Only the owner changes its element, and gives it to one other. So at any time one replica at most may act
-     * under an identity, without a vote and whatever is lost:
+    /* Each identity that was ever handed over is an element "ID=LIVES OWNER" of an internal set: the number of replicas that have used it,
+     * and its owner. Only the owner changes the element, and gives it to one other replica. So at most one replica may use an identity at
+     * any time, without a vote and even if messages are lost:
      *
-     * - A replica hands its identity over by its last event under it, and has another one before anybody hears of that event.
-     * - The next one acts under it only when its version covers that event, and with it everything that was ever made under the identity.
-     *   So it goes on with the next number, and with the counts of the one before.
-     * - An owner that ends passes on what it has. What was given to it at the same moment belongs to the owner of its identity then. That one
-     *   puts itself down as the owner before it gives that identity away.
-     * - If an owner is gone without a word, the identity stays what it is: an entry, which can be retired.
+     * - A replica hands its identity over with its last event under it, and has another one before that event is published.
+     * - The successor uses it only when its version covers that event, and so all events of the identity. It then continues with the next
+     *   number, and with the counts of its predecessor.
+     * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
+     *   records itself as the owner before it gives that identity away.
+     * - If an owner disappears without a handover, the identity remains an entry in versions, which can be retired.
      *
-     * An owner is named by the identity under which it acts, or by the one that it had before its first event; nobody else ever acts
-     * under that one. */
+     * An owner is named by its current identity, or by the one that it had before its first event, which no other replica ever uses. */
 
-    /** The object that has the identities; no application sees it. */
+    /** The name of the internal object that holds the identities. */
     static final String OBJECT = "\u0000identities";
 
     private static final int MOST_NEWCOMERS = 100;
@@ -70,20 +69,20 @@ public final class Succession {
     private final Supplier<ReplicaId> identities;
     private final boolean takesPart;
 
-    /* under which it has never acted, and nobody else will */
+    /* identities that this replica has never used, and no other will */
     private final Set<ReplicaId> unused = new HashSet<>();
 
-    /* the last of those, null if this replica acts under the identity with which it began */
+    /* the last of those, null if this replica still has its initial identity */
     private @Nullable ReplicaId name;
 
-    /* who was to get an identity when there was none */
+    /* the replicas that are waiting for an identity */
     private final Set<ReplicaId> newcomers = new LinkedHashSet<>();
 
-    /* what the internal set says, and at which clock of it */
+    /* the parsed content of the internal set, and its clock at that time */
     private List<Turn> read = List.of();
     private VersionVector readAt = VersionVector.empty();
 
-    /* how many replicas have acted under the present identity before */
+    /* the number of replicas that have used the current identity before */
     private long livesBefore;
 
     Succession(
@@ -105,8 +104,8 @@ public final class Succession {
         this.takesPart = takesPart;
     }
 
-    /* One identity that was handed over. While it waits for a newcomer, it says who acted under it last: that one has left, though others may hear of
-     * its coming only now. */
+    /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
+     * that it had joined. */
     private record Turn(
             ReplicaId identity,
             long lives,
@@ -125,7 +124,7 @@ public final class Succession {
             return owner.equals(replica) || replica.equals(last);
         }
 
-        /* what a member of ill will may have put there is passed over */
+        /* malformed elements, which a faulty member may have added, are ignored */
         static Optional<Turn> parse(Object element) {
             String[] parts = element instanceof String text ? text.split(" ", -1) : new String[0];
             if (parts.length < 2 || parts.length > 3) {
@@ -153,12 +152,11 @@ public final class Succession {
     }
 
     /**
-     * Gives the identity of this replica, and those that were given to it and that no replica uses, to another one, which passes them on.
-     * This replica has all its data still, and goes on under a new identity if it changes anything. What this does is an event: it counts when the
-     * other one has got it.
+     * Gives the identity of this replica, and the unused ones that it owns, to another replica, which passes them on. This replica keeps all its
+     * data, and takes a new identity if it changes anything. The handover is an event: it takes effect when the heir receives it.
      *
-     * @param heir another replica, best one that will be there for a while
-     * @return whether there was anything to give; not if this replica has a storage, for then it will be back
+     * @param heir another replica, preferably one that will keep running
+     * @return whether there was anything to give; false if this replica has a storage, since it will restart with its identity
      */
     public boolean handOver(ReplicaId heir) {
         Objects.requireNonNull(heir, "heir");
@@ -188,12 +186,12 @@ public final class Succession {
     }
 
     /**
-     * Gives an identity that was handed over to this replica, and that no replica uses, to a replica that begins.
+     * Gives an unused identity that was handed over to this replica to a new replica.
      *
-     * If there is none yet, it gets the next one that is handed over to this replica.
+     * If there is none yet, the newcomer gets the next one that is handed over to this replica.
      *
      * @param newcomer the other replica
-     * @return whether it was given one now; never if it has changed anything already, or was given one before
+     * @return whether it got one now; never if it has already changed anything or received one
      */
     public boolean passOn(ReplicaId newcomer) {
         Objects.requireNonNull(newcomer, "newcomer");
@@ -207,7 +205,7 @@ public final class Succession {
     }
 
     /**
-     * Notes that a replica is gone, so that it gets no identity any more.
+     * Records that a replica is gone, so that it gets no identity.
      *
      * @param gone the other replica
      */
@@ -238,7 +236,7 @@ public final class Succession {
         return true;
     }
 
-    /** Does what has become possible by a message: passes an identity on, or goes on under one. Callers hold the lock. */
+    /** After a message, passes an identity on or adopts one, if that has become possible. Callers hold the lock. */
     void look() {
         takeOver();
         if (!newcomers.isEmpty() && state.lastEvent() > 0) {
@@ -246,7 +244,7 @@ public final class Succession {
         }
     }
 
-    /* under its own name, what belongs to this replica only since it owns the identity of another owner */
+    /* records this replica as the owner of identities that it only holds through the identity of another owner */
     private void putDown(AddWinsSet<String> set, List<Turn> turns) {
         for (Turn turn : turns) {
             if (isMine(turn.owner, turns) && !turn.equals(putDown(turn))) {
@@ -264,7 +262,7 @@ public final class Succession {
         return name == null ? state.id() : name;
     }
 
-    /* one that was retired meanwhile is of no use to anybody */
+    /* an identity that was retired in the meantime is useless */
     private void replace(AddWinsSet<String> set, Turn before, Turn after) {
         set.remove(before.toText());
         if (!state.retirements().contains(after.identity)) {
@@ -272,7 +270,7 @@ public final class Succession {
         }
     }
 
-    /* goes on under an identity that was given to this replica, if it has none of its own yet */
+    /* adopts an identity that was given to this replica, if it has not used its own yet */
     private void takeOver() {
         if (!takesPart || state.lastEvent() > 0) {
             return;
@@ -295,13 +293,12 @@ public final class Succession {
     }
 
     /**
-     * Goes on under an identity of a replica that has ended, when this one has taken all its events from a log. The caller makes sure that no other
-     * replica acts under it, and that no event of it is still to come.
+     * Adopts the identity of a replica that has ended, after this one has received all its events from a log. The caller must ensure that no other replica
+     * uses the identity, and that no further event of it will arrive.
      *
      * @param identity the identity
-     * @param life a number that differs from those of the replicas that acted under it before; not negative
-     * @return whether it does. If not, it keeps its own: it has made events already, has a storage, or there is something that it has not got or that waits
-     *     for others
+     * @param life a non-negative number that differs from those of the earlier users of the identity
+     * @return whether it was adopted. The replica keeps its own identity if it has made events, has a storage, or has missing or waiting events
      */
     public boolean resume(ReplicaId identity, int life) {
         Objects.requireNonNull(identity, "identity");
@@ -329,11 +326,11 @@ public final class Succession {
     }
 
     /**
-     * Waits until this replica has what the peer had that told its version last. If identities wait for a newcomer, and this is one, it also waits
-     * for one of them, a second at most. What is changed before that needs an identity of its own.
+     * Waits until this replica covers the latest version received from a peer. If identities are waiting for a newcomer and this is one, it also
+     * waits up to a second for one of them. A change made before that needs an identity of its own.
      *
      * @param timeout how long to wait
-     * @return whether it has what the peer had
+     * @return whether it covers that version
      * @throws InterruptedException if the thread was interrupted
      */
     public boolean await(Duration timeout) throws InterruptedException {
@@ -357,7 +354,7 @@ public final class Succession {
                         .anyMatch(turn -> turn.waits() && !state.retirements().contains(turn.identity));
     }
 
-    /* whether this replica may act under it, or give it to another one */
+    /* whether this replica may use the identity or give it away */
     private boolean isFree(Turn turn, List<Turn> turns) {
         return !turn.identity.equals(state.id())
                 && !state.retirements().contains(turn.identity)
@@ -382,8 +379,8 @@ public final class Succession {
         return false;
     }
 
-    /* Whether everything is here that was ever made under an identity: its last event is the one by which it was handed over. Operations that wait
-     * for others would be numbered a second time. */
+    /* Whether all events of an identity have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
+     * would be used again. */
     private boolean isComplete(ReplicaId identity) {
         long last = entry().clock().contiguous(identity);
         return last > 0

@@ -19,16 +19,16 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inside of {@link Replica#update}: what is done to the objects that are got from here becomes one event, or nothing. Its handles read
- * what was written before in the same update; other threads see it when the update is complete.
+ * The objects inside {@link Replica#update}: all changes made through its handles become one event, or nothing changes. The handles see the
+ * earlier writes of the same update; other threads see them when the update is complete.
  *
- * <p>Belongs to the thread that makes the update, and is over with it: handles from here are refused afterwards. Another thread that
- * uses one waits for the end of the update, and is refused then.
+ * <p>A transaction belongs to the thread that makes the update, and ends with it: its handles throw afterwards. Another thread that uses
+ * one waits for the end of the update, and then gets an exception.
  */
 public final class Transaction implements ReplicaObjects {
 
-    /* Everything is done to copies. Only when all has gone well are the deltas joined into the objects, so there is nothing to undo. The thread that
-     * makes the update holds the lock all the time. */
+    /* All changes are made to copies. The deltas are joined into the objects only on success, so no rollback is needed. The updating thread holds
+     * the lock throughout. */
 
     private final ReplicaState state;
     private final Object lock;
@@ -45,7 +45,7 @@ public final class Transaction implements ReplicaObjects {
     interface EntryFinder {
         <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(String object, CrdtType<T, D, C> type);
 
-        /** Notes a type that is used. Returns whether objects may be readable because of that. */
+        /** Records a type that is used. Returns whether objects may have become readable. */
         boolean isNewTo(CrdtType<?, ?, ?> type);
     }
 
@@ -57,7 +57,7 @@ public final class Transaction implements ReplicaObjects {
         this.names = names;
     }
 
-    /** An object, its copy, and what was done to the copy. */
+    /** An object, its copy, and the deltas of the copy. */
     static final class Change<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
         final ObjectEntry<T, D, C> entry;
@@ -86,7 +86,7 @@ public final class Transaction implements ReplicaObjects {
             }
         }
 
-        /** All that was done; joined in pairs, so that many small changes do not cost their square. */
+        /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
         D delta() {
             List<D> left = new ArrayList<>(deltas);
             while (left.size() > 1) {
@@ -116,7 +116,7 @@ public final class Transaction implements ReplicaObjects {
         return changes.values();
     }
 
-    /** Whether other objects may be readable because of a type that was used first here. */
+    /** Whether other objects may have become readable through a type that was first used here. */
     boolean hasNewTypes() {
         return hasNewTypes;
     }
@@ -133,7 +133,7 @@ public final class Transaction implements ReplicaObjects {
         }
     }
 
-    /** The object as it is within this transaction, if it was used in it. */
+    /** Returns the state of the object inside this transaction, if it was used. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> find(
             String object, CrdtType<T, D, C> type) {
         Change<?, ?, ?> change = changes.get(object);
@@ -158,7 +158,7 @@ public final class Transaction implements ReplicaObjects {
         return change;
     }
 
-    /* within code of the application that changes or reads one object, nothing else is changed */
+    /* while application code changes or reads one object, it must not change any other */
     private void mutating(Runnable mutation) {
         checkGoingOn();
         if (mutating) {
@@ -175,7 +175,7 @@ public final class Transaction implements ReplicaObjects {
         }
     }
 
-    /** Takes over what an object holds at a peer that has seen the same and has something else. Returns whether that is so. */
+    /** Merges the content of an object at a diverged peer. Returns whether it differed. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> boolean unite(ObjectEntry<T, D, C> theirs) {
         boolean[] differs = new boolean[1];
         mutating(() -> {
@@ -187,7 +187,7 @@ public final class Transaction implements ReplicaObjects {
         return differs[0];
     }
 
-    /** Does none of what was done. */
+    /** Discards all changes. */
     void forget() {
         changes.clear();
     }

@@ -25,14 +25,14 @@ import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.Replies;
 import org.jspecify.annotations.Nullable;
 
-/** Makes events of what an application does to objects. Guarded by the replica's lock; sinks are called without it. */
+/** Turns the application's changes into events. Guarded by the replica's lock; sinks are called without it. */
 final class Updates {
 
-    /* An update is one event, whatever the mutators do: it takes all numbers that they mint, or one if they mint none. So nothing
-     * else may take a number while they run. What they did before they threw stays, and is sent. What cannot be encoded can never be
-     * sent, so it must not stay either. */
+    /* An update is always one event: it takes all numbers that its mutators allocate, or one if they allocate none. So nothing else may
+     * allocate a number while they run. If they throw, their earlier changes stay and are sent. Content that cannot be encoded can never
+     * be sent, so it must not stay. */
 
-    /* more than a delta of two short values takes */
+    /* an upper bound for a delta of two short values */
     private static final int SHORT_CONTENT = 1 << 10;
 
     private final ReplicaState state;
@@ -61,7 +61,7 @@ final class Updates {
         large = new LargeUpdates(state, journal);
     }
 
-    /** Calls mutators, and keeps what they throw: what they did before that stays. */
+    /** Runs mutators and captures their exception, since their earlier changes stay. */
     private static final class Attempt<T> implements Runnable {
 
         private final T live;
@@ -95,18 +95,18 @@ final class Updates {
         return sinks.add(sink);
     }
 
-    /** Makes an event of what mutators do. */
+    /** Runs mutators and makes their changes one event. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
         update(entry, mutators, false);
     }
 
     /**
-     * Makes an event of what mutators do.
+     * Runs mutators and makes their changes one event.
      *
      * @param entry the object
      * @param mutators change it
-     * @param isShort whether the event is surely short, and can be sent
+     * @param isShort whether the event is known to be short and sendable
      */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators, boolean isShort) {
@@ -148,7 +148,7 @@ final class Updates {
         replicaLock.setBusy(false);
     }
 
-    /** How things were before an update of one object. */
+    /** The state before an update of one object. */
     private final class Step<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
         final ObjectEntry<T, D, C> entry;
@@ -166,18 +166,18 @@ final class Updates {
             return state.lastEvent() == eventBefore && delta.isBottom();
         }
 
-        /** The origin's event on this object before. One that has left with the object when it was collected is not above the floor. */
+        /** Returns the origin's previous event on this object. One that was dropped with the object is at or below the floor. */
         long previous() {
             return Math.max(clockBefore, state.floor().get(state.id()));
         }
 
-        /** The mutators have minted some numbers, or none. */
+        /** Returns the last number of the event, whether the mutators have allocated numbers or not. */
         long last() {
             return Math.max(state.lastEvent(), eventBefore + 1);
         }
     }
 
-    /* Nearly all updates: nothing keeps or takes the event now, so it is not written before a peer asks for it. */
+    /* The usual case: no storage or sink needs the event now, so it is only encoded when a peer requests it. */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean recordUnwritten(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
         if (!journal.keepsNothing()
@@ -204,7 +204,7 @@ final class Updates {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void record(Step<T, D, C> step, D delta) {
         if (step.isNothing(delta)) {
-            listeners.flush(); // nothing for others, but perhaps for listeners: what expired
+            listeners.flush(); // nothing for peers, but listeners may get expired entries
             return;
         }
         ObjectEntry<T, D, C> entry = step.entry;
@@ -229,7 +229,7 @@ final class Updates {
         }
     }
 
-    /* others are told that there is something, and get it by an answer */
+    /* peers only get a digest, and fetch the update with an answer */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordInPieces(Step<T, D, C> step, D delta) {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
@@ -249,7 +249,7 @@ final class Updates {
         return entry.withdraw(delta, state.id(), step.eventBefore + 1);
     }
 
-    /* An event that can be sent. It is made into a message when the storage or a sink takes it; one that could be refused, at once. */
+    /* A sendable event. It is encoded when the storage or a sink needs it, or immediately if encoding could fail. */
     private final class Announcement {
 
         final Message.Fresh event;
@@ -307,7 +307,7 @@ final class Updates {
         listeners.flush();
     }
 
-    /** Makes an event of what was done to an object. Others are told that there is something, and get it by an answer. */
+    /** Records the changes of an object as an event that is not pushed. Peers get a digest, and fetch it with an answer. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void recordForAnswers(ObjectEntry<T, D, C> entry, D delta) {
         Step<T, D, C> step = new Step<>(entry);
         Announcement push = push(step, delta);
@@ -316,7 +316,7 @@ final class Updates {
         tell(push.event.first(), () -> isWhole ? push.message() : replies.digest(false), isWhole);
     }
 
-    /** Makes one event of all that is done in a transaction; if it throws, or cannot be sent or kept, nothing was done. */
+    /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
     void update(Transaction transaction, Consumer<? super Transaction> changes) {
         long eventBefore = state.lastEvent();
         boolean made = false;
@@ -345,11 +345,11 @@ final class Updates {
         }
     }
 
-    /* what an event is on one object */
+    /* the part of an event on one object */
     private record Part<T extends Crdt<D, C>, D extends Delta<D>, C>(ObjectEntry<T, D, C> entry, D delta, long last) {
 
         Message.Part message(ReplicaState state) {
-            /* an earlier event may have left with the object when it was collected; then it is not above the floor */
+            /* an earlier event may have been dropped with the object; it is then at or below the floor */
             long previous =
                     Math.max(entry.clock().contiguous(state.id()), state.floor().get(state.id()));
             byte[] content = state.codec().plain().encode(entry.type().format(), delta);

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.objects.ReplicaState;
 
-/** Threads that wait until a replica has seen something. Guarded by the replica's lock, which nobody holds while it waits. */
+/** The threads that wait until the replica has seen a version. Guarded by the replica's lock, which is not held while waiting. */
 final class Waiters {
 
-    /* "over" is called when it is over, one way or the other */
+    /* "over" is called when the wait ends, successfully or not */
     private record Waiter(VersionVector wanted, Runnable over) {}
 
     private final ReplicaState state;
@@ -25,7 +25,7 @@ final class Waiters {
         this.replicaLock = replicaLock;
     }
 
-    /** Waits until a version is covered; returns whether it was in time. To be called without the lock. */
+    /** Waits until a version is covered; returns whether that happened in time. Must be called without the lock. */
     boolean await(VersionVector wanted, Duration timeout) throws InterruptedException {
         var latch = new CountDownLatch(1);
         var waiter = new Waiter(wanted, latch::countDown);
@@ -46,7 +46,7 @@ final class Waiters {
         }
     }
 
-    /** The same, without a thread that waits: the future completes on a thread of the common pool, without the lock. */
+    /** Like {@link #await}, without blocking: the future completes on a thread of the common pool, without the lock. */
     CompletableFuture<Boolean> awaitAsync(VersionVector wanted, Duration timeout) {
         var over = new CompletableFuture<Boolean>();
         var waiter = new Waiter(wanted, () -> over.complete(true));
@@ -67,7 +67,7 @@ final class Waiters {
         var unused = seen.whenComplete((result, failure) -> {
             if (seen.isCancelled()) {
                 remove(waiter);
-                over.complete(false); // ends the timer
+                over.complete(false); // cancels the timer
             }
         });
         return seen;
@@ -91,7 +91,7 @@ final class Waiters {
         return waiting.size();
     }
 
-    /** Wakes whoever waits for something that has been seen by now. */
+    /** Wakes the waiters whose versions are now covered. */
     void wake() {
         if (!waiting.isEmpty()) {
             VersionVector version = state.version();
@@ -99,7 +99,7 @@ final class Waiters {
         }
     }
 
-    /** Wakes everybody: nothing will come any more. */
+    /** Wakes all waiters, since no more events will arrive. */
     void wakeAll() {
         waiting.forEach(waiter -> waiter.over.run());
     }

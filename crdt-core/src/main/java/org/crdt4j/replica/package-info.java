@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The place to start: a {@link org.crdt4j.replica.Replica} with named, thread-safe, observable objects, and the messages by which
- * replicas become equal over any transport.
+ * Start here: a {@link org.crdt4j.replica.Replica} with named, thread-safe, observable objects, and the messages by which replicas converge
+ * over any transport.
  *
  * <!-- snippet: conflict -->
  * <pre>{@code
@@ -28,10 +28,10 @@
  * }
  * }</pre>
  *
- * <p>Each method of {@link org.crdt4j.replica.ReplicaObjects} gives a handle of one type, by the name of an object: nothing has to be made or
- * registered before. Handles have listeners; {@link org.crdt4j.replica.Replica#update} changes several objects as one event. {@link
- * org.crdt4j.replica.Replica#version()} says what a replica has seen, and {@link org.crdt4j.replica.Replica#await} waits for what another one
- * had seen. A {@link org.crdt4j.replica.Storage} keeps the data.
+ * <p>Each method of {@link org.crdt4j.replica.ReplicaObjects} returns a handle for an object name; the object need not be created or
+ * registered first. Handles have listeners, and {@link org.crdt4j.replica.Replica#update} changes several objects as one event.
+ * {@link org.crdt4j.replica.Replica#version()} returns the events that a replica has seen, and {@link org.crdt4j.replica.Replica#await} waits
+ * for the version of another one. A {@link org.crdt4j.replica.Storage} stores the data.
  *
  * <p>The types themselves are in {@link org.crdt4j.counter}, {@link org.crdt4j.set}, {@link org.crdt4j.register}, {@link org.crdt4j.flag},
  * {@link org.crdt4j.map}, {@link org.crdt4j.document}, {@link org.crdt4j.log}, {@link org.crdt4j.tree} and {@link org.crdt4j.sketch}.
