@@ -39,6 +39,9 @@ public final class EditorsProbe {
     private final int rounds;
     private final List<Client> clients = new ArrayList<>();
     private final Histogram micros = new ConcurrentHistogram(3);
+
+    /* how late the changes were made: the pauses of the machine and the JVM, which are part of the measured times */
+    private final Histogram floorMicros = new Histogram(3);
     private final CountDownLatch missing;
     private volatile long measuredFrom;
 
@@ -103,22 +106,28 @@ public final class EditorsProbe {
                 while (due - System.nanoTime() > 0) {
                     LockSupport.parkNanos(due - System.nanoTime());
                 }
+                if (round >= WARM_UP_ROUNDS) {
+                    floorMicros.recordValue((System.nanoTime() - due) / 1_000);
+                }
                 inTurn.get(turn).type(due);
             }
         }
     }
 
-    private void report(Replica replica) throws InterruptedException {
-        boolean isComplete = missing.await(30, TimeUnit.SECONDS);
+    private static void print(String what, Histogram times) {
         System.out.printf(
                 Locale.ROOT,
-                "%d of %d deliveries; ms: median %.1f, p99 %.1f, p99.9 %.1f, maximum %.1f%n",
-                micros.getTotalCount(),
-                rounds * CLIENTS * OTHERS,
-                micros.getValueAtPercentile(50) / 1e3,
-                micros.getValueAtPercentile(99) / 1e3,
-                micros.getValueAtPercentile(99.9) / 1e3,
-                micros.getMaxValue() / 1e3);
+                "%s; ms: median %.1f, p99 %.1f, maximum %.1f%n",
+                what,
+                times.getValueAtPercentile(50) / 1e3,
+                times.getValueAtPercentile(99) / 1e3,
+                times.getMaxValue() / 1e3);
+    }
+
+    private void report(Replica replica) throws InterruptedException {
+        boolean isComplete = missing.await(30, TimeUnit.SECONDS);
+        print(micros.getTotalCount() + " of " + rounds * CLIENTS * OTHERS + " deliveries", micros);
+        print("floor, the delay of the timer", floorMicros);
         for (int id = 0; id < CLIENTS; id++) {
             String onServer = ReplicatedYDocument.of(replica, "doc/" + id % DOCUMENTS)
                     .read(document -> document.text("notes").value());

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: yjs-connection
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.Session;
 import java.io.IOException;
@@ -51,4 +50,3 @@ public class BrowserConnection implements YConnection {
         }
     }
 }
-// end

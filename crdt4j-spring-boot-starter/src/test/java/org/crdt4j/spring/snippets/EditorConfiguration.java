@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: yjs-spring-beans
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spring.ReplicaCustomizer;
 import org.crdt4j.yjs.ReplicatedYDocument;
@@ -54,4 +53,3 @@ public class EditorConfiguration {
         }
     }
 }
-// end

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: yjs-spring
 import jakarta.websocket.Session;
 import org.crdt4j.yjs.endpoint.YEndpoint;
 import org.crdt4j.yjs.endpoint.YSession;
@@ -39,4 +38,3 @@ public class EditorHandler extends BinaryWebSocketHandler {
         ((YSession) socket.getAttributes().get("editor")).close();
     }
 }
-// end

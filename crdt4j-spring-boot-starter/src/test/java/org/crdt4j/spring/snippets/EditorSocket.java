@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring.snippets;
 
-// snippet: yjs-jakarta
 import jakarta.websocket.OnClose;
 import jakarta.websocket.OnMessage;
 import jakarta.websocket.OnOpen;
@@ -36,4 +35,3 @@ public class EditorSocket {
         session.close();
     }
 }
-// end

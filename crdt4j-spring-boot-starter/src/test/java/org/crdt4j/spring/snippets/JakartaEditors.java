@@ -13,7 +13,6 @@ public final class JakartaEditors {
 
     /** Lets browsers connect to {@code /editor/NAME}. */
     public static void addTo(ServerContainer container, YEndpoint<String> endpoint) throws DeploymentException {
-        // snippet: yjs-jakarta-start
         container.setDefaultMaxBinaryMessageBufferSize(1 << 20); // otherwise 8 KiB: less than a pasted page
         container.addEndpoint(ServerEndpointConfig.Builder.create(EditorSocket.class, "/editor/{name}")
                 .configurator(new ServerEndpointConfig.Configurator() {
@@ -23,6 +22,5 @@ public final class JakartaEditors {
                     }
                 })
                 .build());
-        // end
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.examples.editor;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,6 +16,7 @@ import org.crdt4j.yjs.endpoint.YConnection;
 import org.crdt4j.yjs.endpoint.YEndpoint;
 import org.crdt4j.yjs.endpoint.YSession;
 import org.java_websocket.WebSocket;
+import org.java_websocket.drafts.Draft_6455;
 import org.java_websocket.handshake.ClientHandshake;
 import org.java_websocket.server.WebSocketServer;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class PageSockets extends WebSocketServer implements AutoCloseable {
     static final String PAGE = "doc/page";
 
     private static final long RESUME_MILLIS = 100;
+    /* above the limit of the endpoint, which refuses with a code that stops the browser from reconnecting */
+    private static final int MAX_FRAME_BYTES = 2 << 20;
     private static final int START_SECONDS = 60;
     private static final int STOP_MILLIS = 1_000;
 
@@ -39,7 +43,10 @@ final class PageSockets extends WebSocketServer implements AutoCloseable {
     });
 
     PageSockets(Replica replica) {
-        super(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        super(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                1,
+                List.of(new Draft_6455(List.of(), MAX_FRAME_BYTES)));
         node = replica.name();
         endpoint = new YEndpoint<>(replica, (document, user) -> document.equals(PAGE) ? YAccess.WRITE : YAccess.NONE);
         setTcpNoDelay(true);

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
-// snippet: yjs-server
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.crdt4j.yjs.endpoint.YConnection;
 import org.crdt4j.yjs.endpoint.YEndpoint;
 import org.crdt4j.yjs.endpoint.YSession;
 import org.java_websocket.WebSocket;
+import org.java_websocket.drafts.Draft_6455;
 import org.java_websocket.handshake.ClientHandshake;
 import org.java_websocket.server.WebSocketServer;
 
+// snippet: yjs-server
 public class EditorServer extends WebSocketServer {
     private final YEndpoint<String> endpoint;
 
     public EditorServer(int port, YEndpoint<String> endpoint) {
-        super(new InetSocketAddress("127.0.0.1", port));
+        super(new InetSocketAddress("127.0.0.1", port), List.of(new Draft_6455(List.of(), 2 << 20))); // bytes at most
         this.endpoint = endpoint;
         setTcpNoDelay(true); // otherwise a keystroke takes 40 ms
     }
@@ -23,7 +25,7 @@ public class EditorServer extends WebSocketServer {
     @Override
     public void onOpen(WebSocket socket, ClientHandshake request) {
         String document = "doc" + request.getResourceDescriptor(); // ws://127.0.0.1:1234/notes is doc/notes
-        String user = "ann"; // whom your login knows by a cookie or a token of this request
+        String user = "ann"; // from a cookie or a token of the request
         socket.setAttachment(endpoint.open(document, user, new YConnection() {
             @Override
             public void send(byte[] message) {

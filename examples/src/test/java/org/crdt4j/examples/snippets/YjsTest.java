@@ -10,7 +10,9 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -83,7 +85,34 @@ final class YjsTest {
         }
     }
 
-    private static WebSocket connect(EditorServer server, Messages messages) throws Exception {
+    /* Otherwise the server would collect a message of any size before the endpoint can refuse it. */
+    @Test
+    void endlessMessage_isRefusedByTheServer() throws Exception {
+        try (Replica replica = Replica.builder("dublin").open()) {
+            EditorServer server =
+                    new EditorServer(ANY_PORT, new YEndpoint<>(replica, (document, user) -> YAccess.READ));
+            server.start();
+            CompletableFuture<String> ended = new CompletableFuture<>();
+            WebSocket browser = connect(server, new WebSocket.Listener() {
+                @Override
+                public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+                    ended.complete(reason);
+                    return null;
+                }
+
+                @Override
+                public void onError(WebSocket socket, Throwable failure) {
+                    ended.complete(failure.toString());
+                }
+            });
+            var unused = browser.sendBinary(ByteBuffer.allocate(3 << 20), false);
+            ended.get(2, TimeUnit.MINUTES);
+            server.stop();
+            assertEquals(Set.of(), replica.names());
+        }
+    }
+
+    private static WebSocket connect(EditorServer server, WebSocket.Listener messages) throws Exception {
         while (server.getPort() <= 0) {
             Thread.onSpinWait();
         }
