@@ -34,6 +34,7 @@ final class ClusterSchedule {
             new NoResurrectionCheck(ledger),
             new CounterBoundsCheck(),
             new MemoryBoundsCheck(),
+            new ListenersCheck(),
             new ConvergenceCheck(),
             new NoLostUpdateCheck(ledger),
             new ExactCountCheck(ledger));
