@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.codec.Codec;
@@ -29,7 +30,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 8)
 @Fork(
         value = 1,
-        jvmArgsAppend = {"-Xms2g", "-Xmx2g"})
+        jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch"})
 public class LargeTextBenchmark {
 
     private static final int TYPED = 10_000;
@@ -39,6 +40,7 @@ public class LargeTextBenchmark {
 
     private String pasted;
     private byte[] saved;
+    private byte[] plain;
     private Text text;
 
     /** Creates the text. */
@@ -48,6 +50,7 @@ public class LargeTextBenchmark {
         written.append("ten chars ".repeat(size / 10));
         type(written, size / 100);
         saved = Codec.standard().encode(Text.type(), written.state());
+        plain = written.value().getBytes(StandardCharsets.UTF_8);
         pasted = "pasted   ".repeat(size / 90);
     }
 
@@ -76,6 +79,14 @@ public class LargeTextBenchmark {
     public int typeEverywhere() {
         type(text, TYPED);
         return text.length();
+    }
+
+    /** The floor of loading: decodes the plain characters into a gap buffer. */
+    @Benchmark
+    public Object loadGapBuffer() {
+        GapBuffer buffer = new GapBuffer();
+        buffer.replace(0, 0, new String(plain, StandardCharsets.UTF_8));
+        return buffer;
     }
 
     /** Decodes the text. */

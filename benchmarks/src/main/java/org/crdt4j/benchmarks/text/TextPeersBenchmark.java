@@ -5,10 +5,6 @@ import com.netopyr.wurmloch.crdt.RGA;
 import io.reactivex.processors.PublishProcessor;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.automerge.Document;
-import org.automerge.ObjectId;
-import org.automerge.ObjectType;
-import org.automerge.Transaction;
 import org.crdt4j.sequence.Text;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -29,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 1)
 @Fork(
         value = 1,
-        jvmArgsAppend = {"-Xms2g", "-Xmx2g"})
+        jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch"})
 public class TextPeersBenchmark {
 
     private static final int FIRST = 5_000;
@@ -58,23 +54,8 @@ public class TextPeersBenchmark {
     @Benchmark
     @OperationsPerInvocation(FIRST)
     public int automerge(RecordedSession session) {
-        Document document = new Document();
-        try (Transaction transaction = document.startTransaction()) {
-            transaction.set(ObjectId.ROOT, "text", ObjectType.TEXT);
-            transaction.commit();
-        }
-        ObjectId text = ((org.automerge.AmValue.Text)
-                        document.get(ObjectId.ROOT, "text").orElseThrow())
-                .getId();
-        for (RecordedSession.Patch patch : first(session)) {
-            try (Transaction transaction = document.startTransaction()) {
-                transaction.spliceText(text, patch.position(), patch.deleted(), patch.inserted());
-                transaction.commit();
-            }
-        }
-        int length = document.text(text).orElseThrow().length();
-        document.free();
-        return length;
+        return AutomergeTextBenchmark.finish(AutomergeTextBenchmark.typed(first(session)))
+                .length();
     }
 
     /** wurmloch: a replicated growable array of characters. */
