@@ -4,13 +4,19 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedList;
 import org.crdt4j.replica.ReplicatedMovableList;
 import org.crdt4j.replica.ReplicatedRichText;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Cursor;
+import org.crdt4j.sequence.Text;
 import org.junit.jupiter.api.Test;
 
 /** The snippets of docs/text.md. */
@@ -44,6 +50,22 @@ final class TextSnippetsTest {
         other.text("notes").insert(7, "dear ");
 
         assertEquals("Hello, dear Dublin", editor.toString());
+    }
+
+    @Test
+    void stream() {
+        Text here = new Text(ReplicaContext.of(ReplicaId.of(1), new HybridClock(InstantSource.system())));
+        Text there = new Text(ReplicaContext.of(ReplicaId.of(2), new HybridClock(InstantSource.system())));
+        here.append("Hello");
+        // snippet: text-stream
+        var encoder = Codec.standard().encoder(Text.type()); // one for each connection
+        var decoder = Codec.standard().decoder(Text.type()); // at its other end
+        there.join(decoder.decode(encoder.encode(here.state())));
+        byte[] keystroke = encoder.encode(here.append("!"));
+        there.join(decoder.decode(keystroke));
+        // end
+        assertEquals("Hello!", there.value());
+        assertEquals(6, keystroke.length);
     }
 
     @Test
