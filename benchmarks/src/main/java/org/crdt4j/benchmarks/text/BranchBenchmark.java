@@ -41,7 +41,7 @@ public class BranchBenchmark {
     }
 
     @Param
-    private Place shape;
+    Place shape;
 
     private Causal<SequenceStore> base;
     private Causal<SequenceStore> mine;

@@ -36,7 +36,7 @@ public class LargeTextBenchmark {
     private static final int TYPED = 10_000;
 
     @Param({"1000000", "10000000"})
-    private int size;
+    int size;
 
     private String pasted;
     private byte[] saved;

@@ -33,34 +33,56 @@ public final class TextProbe {
         LiveSessionBenchmark live = new LiveSessionBenchmark();
         live.read();
         TextBenchmark text = new TextBenchmark();
-        TextPeersBenchmark peers = new TextPeersBenchmark();
-        Map<String, Supplier<Object>> works = new LinkedHashMap<>();
-        works.put("gap buffer", () -> text.gapBuffer(paper));
-        works.put("typed, with a delta each", () -> text.type(paper));
-        works.put("typed, with an update of bytes each", () -> text.typeAndEncode(paper));
-        works.put("received as deltas", () -> text.follow(paper));
-        works.put("received as bytes", () -> text.decodeAndFollow(paper));
-        works.put("typed through a replica", () -> text.typeAtReplica(paper));
-        works.put("loaded from bytes", () -> text.load(paper));
-        works.put("two live replicas", live::type);
-        works.put("first 5,000: gap buffer", () -> peers.gapBuffer(paper));
-        works.put("first 5,000: ours", () -> peers.ours(paper));
+        Map<String, Work> works = new LinkedHashMap<>();
+        works.put("gap buffer", new Work(() -> text.gapBuffer(paper)));
+        works.put("typed, with a delta each", new Work(() -> text.type(paper)));
+        works.put("typed, with an update of bytes each", new Work(() -> text.typeAndEncode(paper)));
+        works.put("received as deltas", new Work(() -> text.follow(paper)));
+        works.put("received as bytes", new Work(() -> text.decodeAndFollow(paper)));
+        works.put("loaded from bytes", new Work(() -> text.load(paper)));
+        works.put("two live replicas", new Work(live::type));
         measure(works, rounds);
-        Map<String, Supplier<Object>> slow = new LinkedHashMap<>();
-        slow.put("first 5,000: Automerge", () -> peers.automerge(paper));
-        slow.put("first 5,000: wurmloch", () -> peers.wurmloch(paper));
-        measure(slow, 1);
+        measure(Map.of("typed through a replica", new Work(() -> text.typeAtReplica(paper))), rounds);
+        for (BranchBenchmark.Place place : BranchBenchmark.Place.values()) {
+            BranchBenchmark branches = new BranchBenchmark();
+            branches.shape = place;
+            branches.write();
+            measure(Map.of("branches, " + place, new Work(branches::begin, branches::merge)), rounds);
+        }
+        measureLarge(1_000_000, rounds);
+        measureLarge(10_000_000, rounds);
         long bytes = paper.updates.stream().mapToLong(update -> update.length).sum();
-        System.out.printf("%d bytes an update, %d bytes saved%n", bytes / paper.updates.size(), paper.saved.length);
+        System.out.printf(
+                "%.1f bytes an update, %d bytes saved%n", (double) bytes / paper.updates.size(), paper.saved.length);
     }
 
-    private static void measure(Map<String, Supplier<Object>> works, int rounds) {
+    /** A workload, and its preparation, which is not timed. */
+    private record Work(Runnable prepare, Supplier<Object> timed) {
+
+        Work(Supplier<Object> timed) {
+            this(() -> {}, timed);
+        }
+    }
+
+    private static void measureLarge(int size, int rounds) {
+        LargeTextBenchmark large = new LargeTextBenchmark();
+        large.size = size;
+        large.write();
+        Map<String, Work> works = new LinkedHashMap<>();
+        works.put(size + " characters: gap buffer loaded", new Work(large::loadGapBuffer));
+        works.put(size + " characters: loaded", new Work(large::load));
+        works.put(size + " characters: pasted", new Work(large::begin, large::paste));
+        measure(works, rounds);
+    }
+
+    private static void measure(Map<String, Work> works, int rounds) {
         Map<String, Long> best = new LinkedHashMap<>();
-        for (int round = rounds == 1 ? 0 : -WARM_UP; round < rounds; round++) {
+        for (int round = -WARM_UP; round < rounds; round++) {
             boolean counts = round >= 0;
             works.forEach((name, work) -> {
+                work.prepare.run();
                 long start = THREADS.getCurrentThreadCpuTime();
-                last = work.get();
+                last = work.timed.get();
                 long time = THREADS.getCurrentThreadCpuTime() - start;
                 if (counts) {
                     best.merge(name, time, Math::min);
