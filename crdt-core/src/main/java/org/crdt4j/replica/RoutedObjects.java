@@ -27,6 +27,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     private final ObjectAccess access = new Access();
     private final Set<Kept<?, ?, ?>> listening = ConcurrentHashMap.newKeySet();
 
+    /* the name that was given to the update whose code this thread is running */
+    private final ThreadLocal<@Nullable String> updating = new ThreadLocal<>();
+
     /** Creates an instance; for subclasses. */
     protected RoutedObjects() {}
 
@@ -80,15 +83,33 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      *
      * @param object the name of one of them
      * @param changes changes objects that it gets from the transaction
-     * @throws IllegalArgumentException if one of the objects is at another replica; nothing is changed
+     * @throws IllegalArgumentException if the code uses an object of another replica, by any handle; nothing is changed
      */
     public void update(String object, Consumer<? super Transaction> changes) {
         ObjectNames.check(object);
         Objects.requireNonNull(changes, "changes");
-        with(object, replica -> {
-            replica.objects.update(changes, other -> checkTogether(object, other));
+        use(object, replica -> {
+            replica.objects.update(tx -> run(object, changes, tx), other -> checkTogether(object, other));
             return true;
         });
+    }
+
+    private void run(String object, Consumer<? super Transaction> changes, Transaction tx) {
+        updating.set(object);
+        try {
+            changes.accept(tx);
+        } finally {
+            updating.remove();
+        }
+    }
+
+    /* Within an update, a change at another replica would not be undone with it, and two such updates could deadlock. */
+    private <R> R use(String object, Function<? super Replica, ? extends R> use) {
+        String updated = updating.get();
+        if (updated != null) {
+            checkTogether(updated, object);
+        }
+        return with(object, use);
     }
 
     /**
@@ -177,13 +198,13 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R ask(
                 String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
-            return with(object, replica -> of(replica, type).ask(object, type, query));
+            return use(object, replica -> of(replica, type).ask(object, type, query));
         }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
                 String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
-            return with(object, replica -> of(replica, type).read(object, type, query));
+            return use(object, replica -> of(replica, type).read(object, type, query));
         }
 
         @Override
@@ -210,7 +231,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         }
 
         private void change(String object, CrdtType<?, ?, ?> type, Consumer<LiveObjects> change) {
-            with(object, replica -> {
+            use(object, replica -> {
                 change.accept(of(replica, type));
                 return true;
             });
@@ -225,7 +246,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             Subscription open = keepOpen(object);
             Kept<T, D, C> kept;
             try {
-                kept = with(object, replica -> new Kept<>(object, type, first, listener, open, replica));
+                kept = use(object, replica -> new Kept<>(object, type, first, listener, open, replica));
             } catch (RuntimeException | Error failure) {
                 open.close();
                 throw failure;
@@ -237,7 +258,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
         @Override
         public Admission admission(String object) {
-            return with(object, replica -> replica.objects.admission(object));
+            return use(object, replica -> replica.objects.admission(object));
         }
 
         @Override

@@ -107,4 +107,21 @@ final class RoutedObjectsTest {
                 }));
         assertEquals(3, objects.counter("a2").value());
     }
+
+    @Test
+    void update_refusesHandlesOfAnotherReplica_butItsListenersMayUseThem() {
+        ReplicatedCounter elsewhere = objects.counter("b1");
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> objects.update("a1", tx -> {
+                    tx.counter("a1").increment();
+                    elsewhere.increment();
+                }));
+        assertEquals(0, objects.counter("a1").value());
+        assertEquals(0, elsewhere.value());
+
+        objects.counter("a1").onChange(change -> elsewhere.increment());
+        objects.update("a1", tx -> tx.counter("a1").increment());
+        assertEquals(1, elsewhere.value());
+    }
 }
