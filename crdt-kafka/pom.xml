@@ -41,7 +41,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The broker. Its classes are no public API of Kafka: a newer version may need another TestBroker. -->
+    <!-- The broker. Its classes are no public API of Kafka: a newer version may need another LocalBroker. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -66,7 +66,7 @@
 
   <build>
     <plugins>
-      <!-- What the house rules of the modules share. -->
+      <!-- What the house rules of the modules share, and the broker of the demo. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -79,6 +79,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../crdt-core/src/house/java</source>
+                <source>${project.basedir}/../examples/src/main/java/org/crdt4j/examples/broker</source>
               </sources>
             </configuration>
           </execution>

@@ -19,19 +19,30 @@ record ChangeKey(Kind kind, int life, long event, @Nullable ReplicaId identity) 
         /** One of a newer release, or of something else. */
         UNKNOWN,
         CHANGE,
+        /** Several changes, see {@link Pack}. */
+        PACK,
         BIRTH
     }
 
     private static final byte CHANGE = 1;
     private static final byte BIRTH = 2;
+    private static final byte PACK = 3;
     private static final int FIXED_BYTES = 5;
     private static final int BIRTH_BYTES = FIXED_BYTES + Long.BYTES + Integer.BYTES;
     private static final ChangeKey UNKNOWN = new ChangeKey(Kind.UNKNOWN, 0, 0, null);
 
     /** Of a change; the number takes as few bytes as it can, since each change has one. */
     static byte[] ofChange(int life, long event) {
+        return of(CHANGE, life, event);
+    }
+
+    static byte[] ofPack(int life, long event) {
+        return of(PACK, life, event);
+    }
+
+    private static byte[] of(byte kind, int life, long event) {
         int bytes = (Long.SIZE - Long.numberOfLeadingZeros(event) + 7) / 8;
-        ByteBuffer key = ByteBuffer.allocate(FIXED_BYTES + bytes).put(CHANGE).putInt(life);
+        ByteBuffer key = ByteBuffer.allocate(FIXED_BYTES + bytes).put(kind).putInt(life);
         for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
             key.put((byte) (event >>> shift));
         }
@@ -57,13 +68,13 @@ record ChangeKey(Kind kind, int life, long event, @Nullable ReplicaId identity) 
         if (kind == BIRTH && bytes.length == BIRTH_BYTES) {
             return new ChangeKey(Kind.BIRTH, life, 0, new ReplicaId(key.getLong(), key.getInt()));
         }
-        if (kind != CHANGE || bytes.length > FIXED_BYTES + Long.BYTES) {
+        if ((kind != CHANGE && kind != PACK) || bytes.length > FIXED_BYTES + Long.BYTES) {
             return UNKNOWN;
         }
         long event = 0;
         while (key.hasRemaining()) {
             event = (event << 8) | (key.get() & 0xff);
         }
-        return new ChangeKey(Kind.CHANGE, life, event, null);
+        return new ChangeKey(kind == PACK ? Kind.PACK : Kind.CHANGE, life, event, null);
     }
 }

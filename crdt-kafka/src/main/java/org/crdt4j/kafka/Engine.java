@@ -2,18 +2,30 @@
 package org.crdt4j.kafka;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 
 /** The clients and threads of an instance: they begin and end together. */
 final class Engine {
 
+    private static final int RECEIPT_THREADS = 4;
+    private static final long GRACE_MILLIS = 2_000;
+
+    final Clients clients;
     final Shards shards;
     final Follower follower;
     final StateWriter stateWriter;
@@ -21,32 +33,39 @@ final class Engine {
     final Upkeep upkeep;
 
     private final KafkaObjectsBuilder builder;
-    private final Clients clients;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final ExecutorService listeners;
     private final List<Thread> threads;
 
+    /* Completes futures, and so runs code of the application. Its threads end by themselves. On two cores the common pool would start one for each task. */
+    final Executor receipts =
+            new ForkJoinPool(RECEIPT_THREADS, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
+
     Engine(KafkaObjectsBuilder builder, Layout layout, BiConsumer<Replica, Replica> replaced) {
         this.builder = builder;
-        clients = new Clients(builder.properties);
-        admin = clients.admin();
-        Duration retention;
-        boolean isNew;
-        boolean isReady = false;
+        clients = new Clients(builder.properties, layout.patience());
+        Deque<Runnable> undo = new ArrayDeque<>(List.of(clients::close));
+        Optional<Duration> retention;
         try {
-            retention = new Topics(admin, layout).check(builder.retention);
-            /* refuses another number of shards */
-            isNew = clients.reading(
-                    reader -> new LogReader(reader, layout, 0).newestMarker().offset() < 0);
-            isReady = true;
+            admin = clients.admin();
+            undo.push(this::closeAdmin);
+            retention = new Topics(admin, layout).check();
+            producer = clients.producer();
+            undo.push(this::closeProducer);
+            StateWriter.begin(clients, layout, producer);
+            undo.clear();
+        } catch (KafkaException failure) {
+            throw new KafkaObjectsException(
+                    Reason.UNREACHABLE,
+                    "the topics of '" + layout.name() + "' cannot be opened: check bootstrap.servers and the other"
+                            + " properties ("
+                            + Objects.requireNonNullElse(failure.getCause(), failure)
+                                    .getMessage() + ")",
+                    failure);
         } finally {
-            if (!isReady) {
-                admin.close(Duration.ZERO);
-                clients.close();
-            }
+            undo.forEach(Runnable::run);
         }
-        producer = clients.producer();
         listeners = Executors.newSingleThreadExecutor(task -> thread(task, layout.name() + "-listeners"));
         ShardOpener opener = new ShardOpener(
                 clients,
@@ -54,21 +73,26 @@ final class Engine {
                 producer,
                 partition -> open(layout.name() + "-" + partition),
                 ReplicaId.of(Layout.numberOf(builder.instance)),
-                this::wakeUpkeep);
-        shards = new Shards(opener, layout, builder.idle, builder.openShards, this::followChanges, replaced);
+                this::wakeUpkeep,
+                receipts);
+        var limits = new Shards.Limits(builder.idle, builder.openShards, builder.openBytes);
+        shards = new Shards(opener, layout, limits, this::followChanges, replaced);
         follower = new Follower(clients, layout, shards::all);
         stateWriter = new StateWriter(clients, layout, shards, admin);
-        if (isNew) {
-            stateWriter.begin(producer);
-        }
         keeper = new Keeper(
                 clients,
                 layout,
                 stateWriter,
-                new Keeper.Rules(builder.statesAfter, builder.statesEvery, retention),
+                new Keeper.Rules(
+                        builder.statesAfter,
+                        builder.statesEvery,
+                        retention.orElse(builder.retention),
+                        retention.isEmpty()),
                 builder.groupProtocol());
         upkeep = new Upkeep(
-                shards, new BundleWriter(clients, layout.changes(), () -> layout.changes() + "." + opener.instance()));
+                shards,
+                new BundleWriter(clients, layout.changes(), () -> layout.changes() + "." + opener.instance()),
+                builder.isNamed);
         threads = List.of(
                 thread(follower, layout.name() + "-follower"),
                 thread(keeper, layout.name() + "-keeper"),
@@ -87,6 +111,14 @@ final class Engine {
         return replica;
     }
 
+    private void closeAdmin() {
+        admin.close(Duration.ZERO);
+    }
+
+    private void closeProducer() {
+        producer.close(Duration.ZERO);
+    }
+
     private void wakeUpkeep() {
         upkeep.wake();
     }
@@ -103,6 +135,7 @@ final class Engine {
         List<Shard> open = shards.all();
         return new KafkaStats(
                 open.size(),
+                shards.bytes(),
                 shards.opened.get(),
                 open.stream().mapToLong(shard -> shard.outlet().unconfirmed()).sum(),
                 open.stream().mapToLong(shard -> shard.intake.late()).sum(),
@@ -117,21 +150,23 @@ final class Engine {
 
     /** Ends everything; what is not confirmed by now never will be. */
     void stop() {
+        boolean isInterrupted = Thread.interrupted(); // Kafka's clients would not close
         follower.close();
         keeper.close();
         upkeep.close();
         shards.all().forEach(shard -> shard.end(Shards.closed()));
-        producer.close(Duration.ZERO);
-        boolean isInterrupted = false;
+        closeProducer();
         for (Thread thread : threads) {
             try {
+                thread.join(GRACE_MILLIS);
+                thread.interrupt(); // it waits for a broker
                 thread.join(2L * Clients.ATTEMPT_MILLIS);
             } catch (InterruptedException interruption) {
                 isInterrupted = true;
             }
         }
         clients.close();
-        admin.close(Duration.ZERO);
+        closeAdmin();
         shards.all().forEach(shard -> shard.replica.close());
         listeners.shutdown();
         if (isInterrupted) {

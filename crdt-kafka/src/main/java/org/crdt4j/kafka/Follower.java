@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -78,7 +79,7 @@ final class Follower implements Runnable {
                 awaitChange();
             }
         }
-        consumer.close();
+        consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
 
     /* or a moment */
@@ -123,17 +124,18 @@ final class Follower implements Runnable {
     }
 
     private void follow(ConsumerRecords<byte[], byte[]> records) {
-        for (TopicPartition log : records.partitions()) {
-            Intake intake = Objects.requireNonNull(followed.get(log)).intake;
-            boolean isTaken = false;
-            try {
+        Map<TopicPartition, OffsetAndMetadata> next = records.nextOffsets(); // also past aborted transactions
+        boolean isTaken = false;
+        try {
+            next.forEach((log, place) -> {
+                Intake intake = Objects.requireNonNull(followed.get(log)).intake;
                 records.records(log).forEach(intake::take);
-                intake.moveTo(Math.max(intake.position(), consumer.position(log)));
-                isTaken = true;
-            } finally {
-                if (!isTaken) { // none may be passed over
-                    records.partitions().forEach(each -> seek(each, Objects.requireNonNull(followed.get(each)).intake));
-                }
+                intake.moveTo(Math.max(intake.position(), place.offset()));
+            });
+            isTaken = true;
+        } finally {
+            if (!isTaken) { // none may be passed over
+                next.keySet().forEach(log -> seek(log, Objects.requireNonNull(followed.get(log)).intake));
             }
         }
         followed.values().forEach(this::retry);
@@ -143,12 +145,22 @@ final class Follower implements Runnable {
         if (shard.intake.late() == 0) {
             return;
         }
-        shard.intake.retry();
-        if (shard.intake.isStuck(STUCK_NANOS)) { // what it waits for may be in the states alone
-            clients.reading(reader -> new LogReader(reader, layout, shard.partition).load(shard.intake));
+        shard.intake.retryIfDue();
+        if (shard.intake.isStuck(STUCK_NANOS) && clients.reading(reader -> loadIfAhead(reader, shard))) {
             reloaded.incrementAndGet();
             shard.intake.retry();
         }
+    }
+
+    /* what a change waits for may be in the states alone */
+    private boolean loadIfAhead(Consumer<byte[], byte[]> consumer, Shard shard) {
+        LogReader reader = new LogReader(consumer, layout, shard.partition);
+        boolean isAhead =
+                !shard.replica.version().covers(reader.newestMarker().marker().version());
+        if (isAhead) {
+            reader.load(shard.intake);
+        }
+        return isAhead;
     }
 
     /* Retention has passed this process while it slept, or the log has lost its end. What was changed here is still in the replica. */

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
@@ -22,11 +23,14 @@ final class Intake {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
 
-    /** Hears of what this process has written itself. */
+    /** Takes what concerns the changes of this process. */
     interface Own {
 
         /** A change was read back, and counts. */
         void readBack(long event, boolean isBundle);
+
+        /** Records were passed over, so own changes among them will not be read back. */
+        void skipped();
 
         /** Another process has taken over the identity. */
         void displaced();
@@ -38,11 +42,13 @@ final class Intake {
 
     private final int partition;
     private final Replica replica;
+    private final Footprint footprint;
     private final Own own;
     private final Lives lives = new Lives();
     private final OpenBundles bundles = new OpenBundles();
     private final List<Late> late = new ArrayList<>();
     private long lateSince;
+    private long retryAt = System.nanoTime();
     private long position;
     private int epoch = -1;
     private @Nullable ReplicaId identity;
@@ -51,7 +57,8 @@ final class Intake {
     private long refused;
     private boolean over;
 
-    Intake(int partition, Replica replica, Own own) {
+    Intake(int partition, Replica replica, Footprint footprint, Own own) {
+        this.footprint = footprint;
         this.partition = partition;
         this.replica = replica;
         this.own = own;
@@ -71,6 +78,9 @@ final class Intake {
 
     /** Goes on behind the states that a marker stands for; they have to be in the replica. */
     synchronized void begin(Marker marker) {
+        if (over) {
+            return;
+        }
         lives.begin(marker.lives());
         bundles.clear();
         late.clear();
@@ -80,7 +90,7 @@ final class Intake {
         if (mine != null && bornAt < marker.next() && !lives.isNewest(mine, life)) {
             displace();
         } else if (mine != null) {
-            own.readBack(marker.version().get(mine), true); // states have only what counts
+            own.skipped(); // the version of the marker confirms nothing: it may count the events of a later life
         }
     }
 
@@ -97,7 +107,7 @@ final class Intake {
             } else if (born.equals(identity) && record.offset() > bornAt) {
                 displace();
             }
-        } else if (key.kind() == ChangeKey.Kind.CHANGE) {
+        } else if (key.kind() != ChangeKey.Kind.UNKNOWN) {
             takeChange(record, key);
         } else if (record.key() != null) {
             keep(record.offset(), null, "its key is not known here: update this instance");
@@ -114,7 +124,7 @@ final class Intake {
     /** Takes nothing any more. */
     synchronized void stop() {
         over = true;
-        late.clear();
+        notifyAll();
     }
 
     private void takeChange(ConsumerRecord<byte[], byte[]> record, ChangeKey key) {
@@ -134,15 +144,28 @@ final class Intake {
                 own.readBack(key.event(), place != null);
             }
         } else if (message != null) {
-            String reason = receive(message);
-            if (reason != null) {
-                keep(record.offset(), message, reason);
+            footprint.add(message.length);
+            List<byte[]> messages = key.kind() == ChangeKey.Kind.PACK ? Pack.split(message) : List.of(message);
+            if (messages == null) {
+                keep(record.offset(), null, "it is damaged");
+            } else {
+                messages.forEach(each -> receiveOrKeep(record.offset(), each));
             }
+        }
+    }
+
+    private void receiveOrKeep(long offset, byte[] message) {
+        String reason = receive(message);
+        if (reason != null) {
+            keep(offset, message, reason);
         }
     }
 
     /* null if all of it is in place */
     private @Nullable String receive(byte[] message) {
+        if (over) {
+            return null;
+        }
         try {
             Reaction reaction = replica.receive(message);
             return switch (reaction.outcome()) {
@@ -151,9 +174,10 @@ final class Intake {
                 case REFUSED ->
                     String.valueOf(reaction.refusals().get(0).reason().getMessage());
             };
-        } catch (
-                RuntimeException
-                        refusal) { // also what a type of the application throws: it must not hold up the others
+        } catch (DuplicateReplicaException twice) { // the birth of the other process was passed over
+            displace();
+            return null;
+        } catch (RuntimeException refusal) { // also from a type of the application
             return refusal.toString();
         }
     }
@@ -176,7 +200,8 @@ final class Intake {
     }
 
     /** Takes a part of the states. The changes that it stands for are not read, so all of it has to be taken. */
-    void takeState(byte[] message) {
+    synchronized void takeState(byte[] message) {
+        footprint.add(message.length);
         String reason = receive(message);
         if (reason != null) {
             throw new KafkaObjectsException(
@@ -188,6 +213,15 @@ final class Intake {
     synchronized void retry() {
         if (!late.isEmpty()) {
             late.removeIf(each -> each.message != null && receive(each.message) == null);
+        }
+    }
+
+    /** The same, but at most a tenth of the time: a long backlog must not hold up other shards. */
+    synchronized void retryIfDue() {
+        long start = System.nanoTime();
+        if (start - retryAt >= 0) {
+            retry();
+            retryAt = start + 10 * (System.nanoTime() - start);
         }
     }
 
@@ -243,16 +277,25 @@ final class Intake {
      */
     record Reflected(long next, int epoch, Map<ReplicaId, Integer> lives) {}
 
+    /** Refuses after {@link #stop}: since then the position has passed records that were not taken. */
     synchronized Reflected reflected() {
+        checkTaking();
         long next = bundles.first(position);
         next = late.isEmpty() ? next : Math.min(next, late.get(0).offset);
-        return new Reflected(next, next == position ? epoch : -1, lives.before(next));
+        return new Reflected(next, epoch, lives.before(next));
+    }
+
+    private void checkTaking() {
+        if (over) {
+            throw new IllegalStateException("partition " + partition + " was closed or displaced meanwhile");
+        }
     }
 
     /** Waits until all changes before an offset have been read. */
     synchronized void awaitPosition(long offset, long millis) throws InterruptedException, TimeoutException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (position < offset) {
+            checkTaking();
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
             if (left <= 0) {
                 throw new TimeoutException(

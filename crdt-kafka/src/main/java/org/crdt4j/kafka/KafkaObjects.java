@@ -6,17 +6,22 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
@@ -47,6 +52,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     private final Layout layout;
     private final Engine engine;
     private final Shards shards;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     KafkaObjects(KafkaObjectsBuilder builder) {
         layout = builder.layout();
@@ -98,6 +104,16 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
+     * The shard of an object, without opening it. Work on many objects is far faster if it is sorted by shard.
+     *
+     * @param object the name of the object
+     * @return the number of the shard, which is that of its partition
+     */
+    public int shardOf(String object) {
+        return layout.partitionOf(object);
+    }
+
+    /**
      * Changes several objects of one shard as one event: everywhere it is seen whole or not at all. Which objects share a shard is decided by {@link
      * KafkaObjectsBuilder#together}.
      *
@@ -110,7 +126,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      *
      * @param object the name of any object of the shard
      * @param changes changes objects that it gets from the transaction
-     * @throws IllegalArgumentException if it asks for an object of another shard; nothing was done
+     * @throws IllegalArgumentException if the code uses an object of another shard, by any handle; nothing was done
      */
     @Override
     public void update(String object, Consumer<? super Transaction> changes) {
@@ -183,11 +199,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      */
     public boolean await(ShardVersions versions, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
+        check(versions);
         for (Map.Entry<Integer, VersionVector> each : versions.versions().entrySet()) {
-            if (each.getKey() < 0 || each.getKey() >= layout.shards()) {
-                throw new IllegalArgumentException(
-                        "there is no shard " + each.getKey() + ", but " + layout.shards() + " from 0 on");
-            }
             Shard shard = shards.take(each.getKey());
             try {
                 if (!shard.replica.await(each.getValue(), Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
@@ -200,44 +213,102 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         return true;
     }
 
+    /**
+     * As {@link #await}, without a thread that waits. Shards that are not open are opened before this method returns.
+     *
+     * @param versions the {@link #version} of the other instance
+     * @param timeout how long to wait
+     * @return completes with whether it was seen in time
+     */
+    public CompletableFuture<Boolean> awaitAsync(ShardVersions versions, Duration timeout) {
+        check(versions);
+        CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+        for (Map.Entry<Integer, VersionVector> each : versions.versions().entrySet()) {
+            all = all.thenCombine(awaitAsync(each.getKey(), each.getValue(), timeout), Boolean::logicalAnd);
+        }
+        return all;
+    }
+
+    private CompletableFuture<Boolean> awaitAsync(int partition, VersionVector version, Duration timeout) {
+        Shard shard = shards.take(partition);
+        try {
+            return shard.replica.awaitAsync(version, timeout).whenComplete((seen, failure) -> shards.giveBack(shard));
+        } catch (RuntimeException failure) {
+            shards.giveBack(shard);
+            throw failure;
+        }
+    }
+
+    private void check(ShardVersions versions) {
+        for (int shard : versions.versions().keySet()) {
+            if (shard < 0 || shard >= layout.shards()) {
+                throw new IllegalArgumentException(
+                        "there is no shard " + shard + ": they have the numbers 0 to " + (layout.shards() - 1));
+            }
+        }
+    }
+
+    /**
+     * The progress of the shards that other threads are opening now.
+     *
+     * @return how many objects have been read of how many; empty if no shard of more than a thousand objects is being read
+     */
+    public Optional<CatchUp> catchUp() {
+        return shards.opening().stream()
+                .flatMap(shard -> shard.replica.catchUp().stream())
+                .reduce((a, b) -> new CatchUp(a.received() + b.received(), a.expected() + b.expected()));
+    }
+
+    /** {@return what the replica of each open shard has counted since the shard was opened, by the number of the shard} */
+    public Map<Integer, ReplicaStats> shardStats() {
+        return shards.all().stream()
+                .collect(Collectors.toUnmodifiableMap(shard -> shard.partition, shard -> shard.replica.stats()));
+    }
+
     /** {@return what this instance has counted, for metrics and alarms} */
     public KafkaStats stats() {
         return engine.stats();
     }
 
     /**
-     * Waits until all changes of this instance are in the log, and ends it.
+     * Waits until all changes of this instance are in the log, and ends it. Its handles refuse all use from then on. Closing twice does no harm.
      *
      * @throws KafkaObjectsException if they are not there in time, since no broker answers: they are lost then. {@link KafkaObjectsBuilder#patience} says how
      *     long it waits
      */
     @Override
     public void close() {
+        if (closed.getAndSet(true)) {
+            return;
+        }
         shards.close();
-        KafkaObjectsException failure = null;
+        Exception cause = null;
         try {
-            all(shards.all().stream().filter(shard -> !shard.isDisplaced()).toList())
-                    .get(layout.patience().toMillis(), TimeUnit.MILLISECONDS);
+            all(valid()).get(layout.patience().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException late) {
-            long unconfirmed = stats().unconfirmed();
-            failure = new KafkaObjectsException(
-                    Reason.UNREACHABLE,
-                    unconfirmed
-                            + " changes of this instance are not in the log, and are lost: no broker has confirmed"
-                            + " them",
-                    late);
+            cause = late;
         } catch (InterruptedException interruption) {
+            cause = interruption;
             Thread.currentThread().interrupt();
         } finally {
             engine.stop();
         }
-        if (failure != null) {
-            throw failure;
+        /* asked only now, since another thread may have been in the middle of a change */
+        if (!valid().stream().allMatch(shard -> shard.outlet().isConfirmed())) {
+            throw new KafkaObjectsException(
+                    Reason.UNREACHABLE,
+                    "no broker has confirmed the last changes of this instance, so they may be lost",
+                    cause);
         }
+    }
+
+    private List<Shard> valid() {
+        return shards.all().stream().filter(shard -> !shard.isDisplaced()).toList();
     }
 
     /** Ends it without waiting for anything, as if the process was killed; for tests. */
     void kill() {
+        closed.set(true);
         shards.close();
         engine.stop();
     }

@@ -21,6 +21,7 @@ public final class KafkaObjectsBuilder {
     /** Over how many shards objects are spread unless that is set. */
     public static final int DEFAULT_SHARDS = 64;
 
+    private static final Duration CENTURY = Duration.ofDays(36_500);
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
 
     final Map<String, Object> properties;
@@ -30,6 +31,8 @@ public final class KafkaObjectsBuilder {
     Duration statesEvery = Duration.ofMinutes(15);
     long statesAfter = 20_000;
     int openShards = 1_000;
+    long openBytes = Runtime.getRuntime().maxMemory() / 16;
+    boolean isNamed;
 
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
@@ -55,6 +58,7 @@ public final class KafkaObjectsBuilder {
      */
     public KafkaObjectsBuilder instance(String newInstance) {
         instance = Objects.requireNonNull(newInstance, "instance");
+        isNamed = true;
         return this;
     }
 
@@ -130,6 +134,21 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
+     * Sets how large the open shards may be together, a sixteenth of the maximum heap unless set. When they become larger, those that were not used for
+     * longest are closed. A single shard is opened whatever its size.
+     *
+     * @param most the size of their encoded states; on the heap they take about eight times as much, and more if the codec compresses
+     * @return this builder
+     */
+    public KafkaObjectsBuilder openBytes(long most) {
+        if (most < 1) {
+            throw new IllegalArgumentException("openBytes must be 1 or more, not " + most);
+        }
+        openBytes = most;
+        return this;
+    }
+
+    /**
      * Sets after how long without use a shard is closed, 5 minutes unless set.
      *
      * @param newIdle the time
@@ -153,18 +172,19 @@ public final class KafkaObjectsBuilder {
                     "states cannot be written after " + changes + " changes: take 1 or more");
         }
         statesAfter = changes;
-        statesEvery = Objects.requireNonNull(interval, "interval");
+        statesEvery = positive(interval, "interval");
         return this;
     }
 
     /**
-     * Sets for how long the topic of changes keeps them if it is made by this instance, 7 days unless set. An outage of all instances must not last longer.
+     * Sets for how long changes are kept, 7 days unless set. Older ones are deleted once the states reflect them. If the topic of changes has a {@code
+     * retention.ms} of its own, that applies instead.
      *
      * @param newRetention the time
      * @return this builder
      */
     public KafkaObjectsBuilder keepChanges(Duration newRetention) {
-        retention = Objects.requireNonNull(newRetention, "keepChanges");
+        retention = positive(newRetention, "keepChanges");
         return this;
     }
 
@@ -175,8 +195,16 @@ public final class KafkaObjectsBuilder {
      * @return this builder
      */
     public KafkaObjectsBuilder patience(Duration newPatience) {
-        patience = Objects.requireNonNull(newPatience, "patience");
+        patience = positive(newPatience, "patience");
         return this;
+    }
+
+    /* a century is as good as for ever, and can be counted in nanoseconds */
+    private static Duration positive(Duration time, String what) {
+        if (Objects.requireNonNull(time, what).isNegative() || time.isZero()) {
+            throw new IllegalArgumentException(what + " must be positive, not " + time);
+        }
+        return time.compareTo(CENTURY) > 0 ? CENTURY : time;
     }
 
     private static int positive(int number, String what) {

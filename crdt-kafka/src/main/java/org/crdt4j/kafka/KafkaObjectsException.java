@@ -22,7 +22,7 @@ public final class KafkaObjectsException extends RuntimeException {
         /** Another process has opened a shard under the name of this instance; changes that were not confirmed by then are lost. */
         DISPLACED,
 
-        /** Too many shards are open and in use. */
+        /** The open shards are at the limit of their number or size, and none can be closed. */
         TOO_MANY_SHARDS,
 
         /** The objects were closed. */

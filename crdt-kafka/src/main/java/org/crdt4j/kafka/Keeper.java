@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
@@ -19,13 +20,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Has the states of shards written when enough has changed. The instances divide the shards among them as members of a group; that only spares work, and
+ * Has the states of shards written when enough has changed, and deletes old changes that they reflect. The instances divide the shards among them as members of a group; that only spares work, and
  * who writes what counts is decided by {@link StateWriter}. Has a thread of its own.
  */
 final class Keeper implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration LEAVING = Duration.ofSeconds(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
@@ -33,9 +35,16 @@ final class Keeper implements Runnable {
      *
      * @param changes after so many records
      * @param interval after so long, if there are any
-     * @param retention for how long the topic of changes keeps them; zero if without end
+     * @param retention for how long changes are kept
+     * @param deletes whether the instances delete older changes, as the brokers do not
      */
-    record Rules(long changes, Duration interval, Duration retention) {}
+    record Rules(long changes, Duration interval, Duration retention, boolean deletes) {
+
+        Rules {
+            Duration quarter = retention.dividedBy(4); // in good time before the alarm
+            interval = interval.compareTo(quarter) < 0 ? interval : quarter;
+        }
+    }
 
     private final Clients clients;
     private final Layout layout;
@@ -44,11 +53,20 @@ final class Keeper implements Runnable {
     private final Set<Integer> owned = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Mark> marks = new ConcurrentHashMap<>();
     private final Consumer<byte[], byte[]> member;
+    private final Set<Integer> alarmed = new HashSet<>();
     private volatile boolean closed;
     final AtomicLong failures = new AtomicLong();
 
-    /* up to where the changes of a partition are reflected by states, when they were written, and when to try again what has failed */
-    private record Mark(long next, long at, long notBefore, boolean isOld) {}
+    /**
+     * What is known of the states of a partition.
+     *
+     * @param next up to where they reflect the changes
+     * @param at when they were found or written
+     * @param notBefore when to try again what has failed
+     * @param isLate whether the first change that they lack is older than the interval
+     * @param isOld whether it is older than half the retention
+     */
+    private record Mark(long next, long at, long notBefore, boolean isLate, boolean isOld) {}
 
     Keeper(Clients clients, Layout layout, StateWriter writer, Rules rules, String protocol) {
         this.clients = clients;
@@ -70,10 +88,6 @@ final class Keeper implements Runnable {
         return overdue;
     }
 
-    Set<Integer> owned() {
-        return Set.copyOf(owned);
-    }
-
     void close() {
         closed = true;
         member.wakeup();
@@ -84,7 +98,10 @@ final class Keeper implements Runnable {
         member.subscribe(List.of(layout.changes()), new ConsumerRebalanceListener() {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-                partitions.forEach(each -> owned.remove(each.partition()));
+                for (TopicPartition each : partitions) {
+                    owned.remove(each.partition());
+                    marks.remove(each.partition());
+                }
             }
 
             @Override
@@ -107,7 +124,7 @@ final class Keeper implements Runnable {
                 note("the states of " + layout.name() + " cannot be written now", failure);
             }
         }
-        member.close();
+        member.close(CloseOptions.timeout(LEAVING));
     }
 
     private void keep() {
@@ -130,51 +147,64 @@ final class Keeper implements Runnable {
         long now = System.nanoTime();
         return news != 0
                 && now - mark.notBefore >= 0
-                && (news >= rules.changes() || now - mark.at > rules.interval().toNanos());
+                && (news >= rules.changes()
+                        || news < 0 // the log has lost its end
+                        || mark.isLate
+                        || now - mark.at > TimeUnit.NANOSECONDS.convert(rules.interval()));
     }
 
+    /* By the age of the changes, not of this process: it may never run for a whole interval. */
     private Mark find(int partition) {
         long now = System.nanoTime();
         long next = clients.reading(reader ->
                 new LogReader(reader, layout, partition).newestMarker().marker().next());
-        return new Mark(next, now, now, isOld(partition, next));
+        return new Mark(next, now, now, next < firstYounger(partition, rules.interval()), isOld(partition, next));
     }
 
     private void write(int partition, Mark before) {
         long next = before.next;
-        long at = before.at;
-        long notBefore = System.nanoTime() + RETRY_NANOS;
         try {
             next = writer.write(partition).next();
-            at = System.nanoTime();
-            notBefore = at;
+            if (rules.deletes()) {
+                long expired = Math.min(next, firstYounger(partition, rules.retention()));
+                writer.deleteBefore(new TopicPartition(layout.changes(), partition), expired);
+            }
         } catch (InterruptedException interruption) { // this thread ends by being closed
         } catch (Exception failure) {
             note("the states of partition " + partition + " cannot be written now", failure);
         }
         boolean isOld = isOld(partition, next);
-        if (isOld) {
+        if (isOld && alarmed.add(partition)) {
             LOGGER.log(
                     Level.ERROR,
-                    "the states of partition {0} of {1} have stood still for half the time that changes are kept: what"
-                            + " is older than that time will be lost. The log says why they cannot be written",
+                    "the states of partition {0} of {1} have stood still for half the time that changes are kept: {2}."
+                            + " The log says why they cannot be written",
                     partition,
-                    layout.name());
+                    layout.name(),
+                    rules.deletes() ? "the topic grows until they move" : "older changes will be lost");
         }
-        marks.put(partition, new Mark(next, at, notBefore, isOld));
+        if (!isOld) {
+            alarmed.remove(partition);
+        }
+        long now = System.nanoTime();
+        boolean hasMoved = next != before.next;
+        marks.put(partition, new Mark(next, now, hasMoved ? now : now + RETRY_NANOS, !hasMoved, isOld));
     }
 
-    /* whether the first change that is not reflected is older than half the retention */
     private boolean isOld(int partition, long next) {
-        if (rules.retention().isZero()) {
-            return false;
-        }
+        return next < firstYounger(partition, rules.retention().dividedBy(2));
+    }
+
+    /* the offset of the first change that is younger than an age, or the end of the log */
+    private long firstYounger(int partition, Duration age) {
         TopicPartition log = new TopicPartition(layout.changes(), partition);
-        long half = System.currentTimeMillis() - rules.retention().toMillis() / 2;
-        OffsetAndTimestamp younger = clients.reading(reader -> reader.offsetsForTimes(Map.of(log, half)))
-                .get(log);
-        long firstYounger = younger == null ? clients.reading(reader -> LogReader.end(reader, log)) : younger.offset();
-        return next < firstYounger;
+        long time = Math.max(0, System.currentTimeMillis() - TimeUnit.MILLISECONDS.convert(age));
+        return clients.reading(reader -> {
+            long end = LogReader.end(reader, log);
+            OffsetAndTimestamp younger =
+                    reader.offsetsForTimes(Map.of(log, time)).get(log);
+            return younger == null ? end : younger.offset();
+        });
     }
 
     private void note(String problem, Exception failure) {

@@ -30,12 +30,18 @@ final class LogReader {
     private final TopicPartition states;
     private final int shards;
     private final long patienceNanos;
-    private long progressAt = System.nanoTime();
+    private final Runnable beforePoll;
+    private long waitedNanos;
 
     /* a marker that was written before there were states */
     private @Nullable Place beginning;
 
     LogReader(Consumer<byte[], byte[]> consumer, Layout layout, int partition) {
+        this(consumer, layout, partition, () -> {});
+    }
+
+    LogReader(Consumer<byte[], byte[]> consumer, Layout layout, int partition, Runnable beforePoll) {
+        this.beforePoll = beforePoll;
         this.consumer = consumer;
         this.changes = new TopicPartition(layout.changes(), partition);
         this.states = new TopicPartition(layout.states(), partition);
@@ -68,11 +74,11 @@ final class LogReader {
     }
 
     private ConsumerRecords<byte[], byte[]> poll() {
+        beforePoll.run();
+        long start = System.nanoTime();
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-        long now = System.nanoTime();
-        if (!records.isEmpty()) {
-            progressAt = now;
-        } else if (now - progressAt > patienceNanos) {
+        waitedNanos = records.isEmpty() ? waitedNanos + System.nanoTime() - start : 0;
+        if (waitedNanos > patienceNanos) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "partition " + changes.partition() + " of " + changes.topic()
@@ -84,6 +90,15 @@ final class LogReader {
 
     /** The last marker; one of an empty shard if all changes are still there. */
     Place newestMarker() {
+        while (true) {
+            try {
+                return searchMarker();
+            } catch (OffsetOutOfRangeException replaced) { // by a new base, while it was searched
+            }
+        }
+    }
+
+    private Place searchMarker() {
         read(states, 0, -1);
         Map<TopicPartition, Long> begins = consumer.beginningOffsets(List.of(states, changes));
         long begin = Objects.requireNonNull(begins.get(states));
@@ -144,7 +159,6 @@ final class LogReader {
             try {
                 return loadOnce(intake);
             } catch (OffsetOutOfRangeException replaced) { // while it was read; joining twice does no harm
-                progressAt = System.nanoTime();
             }
         }
     }
@@ -173,10 +187,16 @@ final class LogReader {
     boolean readChanges(Intake intake, long until) {
         boolean hasLostEnd = false;
         read(changes, intake.position(), intake.epoch());
-        while (intake.position() < until || intake.hasOpenBundles()) {
+        boolean isChecked = intake.position() < until; // by the first poll
+        while (!isChecked || intake.position() < until || intake.hasOpenBundles()) {
             try {
-                poll().forEach(intake::take);
-                intake.moveTo(Math.max(intake.position(), consumer.position(changes)));
+                if (isChecked) {
+                    poll().forEach(intake::take);
+                    intake.moveTo(Math.max(intake.position(), consumer.position(changes)));
+                } else {
+                    isChecked = true;
+                    checkPosition();
+                }
             } catch (OffsetOutOfRangeException outside) {
                 long place = placeAfter(consumer, changes, outside);
                 if (place < 0) {
@@ -188,6 +208,14 @@ final class LogReader {
             }
         }
         return hasLostEnd;
+    }
+
+    /* A marker may stand beyond the end of a log that has lost its end; what was written there since then would be passed over. */
+    private void checkPosition() {
+        long position = consumer.position(changes); // has the broker compare the leader epoch
+        if (position > end(consumer, changes)) {
+            throw new OffsetOutOfRangeException(Map.of(changes, position));
+        }
     }
 
     /** Where the next record will be; before that, transactions that are open. */

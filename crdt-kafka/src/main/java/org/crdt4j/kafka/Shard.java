@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
@@ -8,29 +10,35 @@ import org.jspecify.annotations.Nullable;
 /** An open shard: a replica that follows a partition of the topic of changes, and whose changes go there. */
 final class Shard implements Intake.Own {
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
+
     final int partition;
     final Replica replica;
     final Intake intake;
+    final Footprint footprint = new Footprint();
 
     private final Runnable wakeWriter;
     private volatile @Nullable Outlet outlet;
     private volatile boolean displaced;
 
-    /* Guarded by the pool: who uses the shard now, and how many listeners keep it open. */
+    /* Written under the shard's lock in Shards: how many threads use it now, and when the application last did. */
     int users;
-    long usedAt = System.nanoTime();
+    volatile long usedAt = System.nanoTime();
 
     Shard(int partition, Replica replica, Runnable wakeWriter) {
         this.partition = partition;
         this.replica = replica;
         this.wakeWriter = wakeWriter;
-        this.intake = new Intake(partition, replica, this);
+        this.intake = new Intake(partition, replica, footprint, this);
     }
 
     /** Has changes written to the log from now on. */
     void begin(Outlet opened) {
         outlet = opened;
-        replica.onLocalEvent(opened::take);
+        replica.onLocalEvent(event -> {
+            footprint.add(event.message().length);
+            opened.take(event);
+        });
     }
 
     Outlet outlet() {
@@ -50,13 +58,23 @@ final class Shard implements Intake.Own {
     }
 
     @Override
+    public void skipped() {
+        Outlet present = outlet;
+        if (present != null && present.unconfirmed() > 0) {
+            present.fallBehind();
+        }
+    }
+
+    @Override
     public void displaced() {
         displaced = true;
-        end(new KafkaObjectsException(
+        KafkaObjectsException reason = new KafkaObjectsException(
                 Reason.DISPLACED,
                 "another process has opened partition " + partition
                         + " under the name of this instance, and what was changed"
-                        + " here and not confirmed by then is lost: give each process a name of its own"));
+                        + " here and not confirmed by then is lost: give each process a name of its own");
+        LOGGER.log(Level.WARNING, reason.getMessage());
+        end(reason);
         wakeWriter.run();
     }
 

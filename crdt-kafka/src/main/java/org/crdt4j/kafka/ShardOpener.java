@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import java.util.concurrent.ExecutionException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -24,6 +26,7 @@ final class ShardOpener {
     private final IntFunction<Replica> replicas;
     private volatile ReplicaId instance;
     private final Runnable wakeWriter;
+    private final Executor receipts;
 
     ShardOpener(
             Clients clients,
@@ -31,7 +34,9 @@ final class ShardOpener {
             Producer<byte[], byte[]> producer,
             IntFunction<Replica> replicas,
             ReplicaId instance,
-            Runnable wakeWriter) {
+            Runnable wakeWriter,
+            Executor receipts) {
+        this.receipts = receipts;
         this.clients = clients;
         this.layout = layout;
         this.producer = producer;
@@ -52,14 +57,21 @@ final class ShardOpener {
         }
     }
 
-    Shard open(int partition) {
+    /** Opens a shard. The consumer gets it before each step of reading, and can hold up or end the reading. */
+    Shard open(int partition, Consumer<Shard> growing) {
         Replica replica = replicas.apply(partition);
         boolean opened = false;
         try {
             Shard shard = new Shard(partition, replica, wakeWriter);
-            open(shard);
+            open(shard, () -> growing.accept(shard));
             opened = true;
             return shard;
+        } catch (KafkaException failure) {
+            throw new KafkaObjectsException(
+                    Reason.UNREACHABLE,
+                    "partition " + partition + " of " + layout.changes() + " cannot be opened now. Check that the"
+                            + " brokers run and that this process may use the topics (" + failure.getMessage() + ")",
+                    failure);
         } finally {
             if (!opened) {
                 replica.close();
@@ -67,56 +79,47 @@ final class ShardOpener {
         }
     }
 
-    private void open(Shard shard) {
+    /* returns the version of the states if the log has lost its end since they were written */
+    private Optional<VersionVector> read(LogReader reader, Shard shard, Birth birth) {
+        while (true) {
+            Marker marker = reader.load(shard.intake);
+            shard.footprint.settle();
+            shard.intake.begin(marker);
+            try {
+                boolean hasLostEnd = reader.readChanges(shard.intake, birth.offset() + 1);
+                return hasLostEnd ? Optional.of(marker.version()) : Optional.empty();
+            } catch (OffsetOutOfRangeException deleted) { // newer states reflect these changes
+            }
+        }
+    }
+
+    private void open(Shard shard, Runnable growing) {
         Replica replica = shard.replica;
         Intake intake = shard.intake;
         Birth birth = bear(shard.partition, instance);
-        VersionVector[] lostSince = new VersionVector[1];
-        clients.reading(consumer -> {
-            LogReader reader = new LogReader(consumer, layout, shard.partition);
-            Marker marker = reader.load(intake);
-            intake.begin(marker);
-            if (reader.readChanges(intake, birth.offset() + 1)) {
-                lostSince[0] = marker.version();
-            }
-            return true;
-        });
+        Optional<VersionVector> lostSince = clients.reading(
+                consumer -> read(new LogReader(consumer, layout, shard.partition, growing), shard, birth));
+        growing.run();
         /* All that was made under the identity has been read: what its earlier lives write after the birth is void. If something of it could not be
-         * taken, or another process was faster, a new identity is as good. */
+         * taken, may have been lost with the end of the log, or another process was faster, a new identity is as good. */
         Birth valid = birth;
-        if (!intake.isComplete()
+        if (lostSince.isPresent()
+                || !intake.isComplete()
                 || !intake.isNewest(birth)
                 || !replica.succession().resume(birth.identity(), birth.life())) {
             valid = bear(shard.partition, replica.id());
         }
         intake.actAs(valid);
-        Outlet outlet = new Outlet(shard.partition, layout.changes(), producer, replica, valid.life(), wakeWriter);
+        Outlet outlet =
+                new Outlet(shard.partition, layout.changes(), producer, replica, valid.life(), wakeWriter, receipts);
         shard.begin(outlet);
-        if (lostSince[0] != null) {
-            outlet.repair(lostSince[0]);
-        }
+        lostSince.ifPresent(outlet::repair);
     }
 
     /* returns when the birth is in the log */
     private Birth bear(int partition, ReplicaId identity) {
         int life = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
         var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofBirth(identity, life), NOTHING);
-        try {
-            long offset = producer.send(record)
-                    .get(layout.patience().toMillis(), TimeUnit.MILLISECONDS)
-                    .offset();
-            return new Birth(offset, identity, life);
-        } catch (ExecutionException | TimeoutException failure) {
-            throw new KafkaObjectsException(
-                    Reason.UNREACHABLE,
-                    "partition " + partition + " of " + layout.changes()
-                            + " cannot be written, so its objects cannot be"
-                            + " opened now. Check that the brokers run; objects that are open can be used meanwhile",
-                    failure);
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
-            throw new KafkaObjectsException(
-                    Reason.UNREACHABLE, "interrupted while partition " + partition + " was opened", interruption);
-        }
+        return new Birth(clients.write(producer, record), identity, life);
     }
 }

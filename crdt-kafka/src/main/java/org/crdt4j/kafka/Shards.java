@@ -6,26 +6,40 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
-import org.jspecify.annotations.Nullable;
 
 /** The open shards: opened by their first use, and closed after a while without use, or when others need the room. Thread-safe. */
 final class Shards {
 
     private static final long WAIT_MILLIS = 20;
+    private static final long DRAIN_MILLIS = 1_000;
+    private static final long DRAIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /**
+     * What may be open.
+     *
+     * @param idle after how long without use a shard is closed
+     * @param shards how many may be open
+     * @param bytes how large they may be together, see {@link Footprint}
+     */
+    record Limits(Duration idle, int shards, long bytes) {}
 
     private final ShardOpener opener;
-    private final Layout layout;
-    private final Duration idle;
-    private final int most;
+    private final Limits limits;
     private final Semaphore room;
     private final ReentrantLock[] doors;
 
@@ -33,26 +47,28 @@ final class Shards {
     private final int[] kept;
 
     private final Map<Integer, Shard> open = new ConcurrentHashMap<>();
+
+    /* those that are being read, the oldest first */
+    private final CopyOnWriteArrayList<Shard> opening = new CopyOnWriteArrayList<>();
+
+    private volatile long drainAt = System.nanoTime();
     private final Runnable changed;
     private final BiConsumer<Replica, Replica> replaced;
     private volatile boolean closed;
     final AtomicLong opened = new AtomicLong();
     final AtomicLong displaced = new AtomicLong();
 
-    Shards(
-            ShardOpener opener,
-            Layout layout,
-            Duration idle,
-            int most,
-            Runnable changed,
-            BiConsumer<Replica, Replica> replaced) {
+    /* both are set by tests */
+    volatile long patienceNanos;
+    volatile Consumer<Shard> beforeReading = shard -> {};
+
+    Shards(ShardOpener opener, Layout layout, Limits limits, Runnable changed, BiConsumer<Replica, Replica> replaced) {
         this.opener = opener;
-        this.layout = layout;
-        this.idle = idle;
-        this.most = most;
+        this.patienceNanos = layout.patience().toNanos();
+        this.limits = limits;
         this.changed = changed;
         this.replaced = replaced;
-        room = new Semaphore(most);
+        room = new Semaphore(limits.shards());
         doors = new ReentrantLock[layout.shards()];
         kept = new int[layout.shards()];
         for (int partition = 0; partition < doors.length; partition++) {
@@ -67,6 +83,7 @@ final class Shards {
         Shard shard;
         door.lock();
         try {
+            checkOpen();
             before = open.get(partition);
             if (before != null && !before.isDisplaced()) {
                 before.users++;
@@ -74,9 +91,14 @@ final class Shards {
             }
             shard = before == null ? openInRoom(partition) : openAgain(before);
             shard.users++;
+            shard.usedAt = System.nanoTime();
             open.put(partition, shard);
         } finally {
             door.unlock();
+        }
+        if (closed) { // meanwhile, and the engine may not have seen this shard
+            shard.end(closed());
+            throw closed();
         }
         opened.incrementAndGet();
         changed.run();
@@ -88,11 +110,14 @@ final class Shards {
     }
 
     private Shard openInRoom(int partition) {
-        checkOpen();
-        awaitRoom();
+        awaitRoom(
+                room::tryAcquire,
+                partition,
+                "all of the " + limits.shards() + " shards that may be open",
+                "openShards");
         boolean isOpen = false;
         try {
-            Shard shard = opener.open(partition);
+            Shard shard = read(partition);
             isOpen = true;
             return shard;
         } finally {
@@ -103,9 +128,44 @@ final class Shards {
     }
 
     private Shard openAgain(Shard before) {
-        checkOpen();
         leave(before);
-        return opener.open(before.partition);
+        return read(before.partition);
+    }
+
+    /* The size of a shard is known only when it has been read, so room is made step by step. */
+    private Shard read(int partition) {
+        String full = "the shards that fill the " + limits.bytes() + " bytes that may be open";
+        try {
+            return opener.open(partition, shard -> {
+                if (opening.addIfAbsent(shard)) {
+                    beforeReading.accept(shard);
+                }
+                awaitRoom(() -> fits() || isAlone(shard), partition, full, "openBytes");
+            });
+        } finally {
+            opening.removeIf(shard -> shard.partition == partition);
+        }
+    }
+
+    /* One shard can always be opened, however large it is. Of several that are being read, the others wait for the oldest. */
+    private boolean isAlone(Shard shard) {
+        return opening.indexOf(shard) == 0 && open.values().stream().allMatch(Shard::isDisplaced);
+    }
+
+    private boolean fits() {
+        if (bytes() > limits.bytes()) {
+            counted().forEach(shard -> shard.footprint.measure(shard.replica));
+        }
+        return bytes() <= limits.bytes();
+    }
+
+    /** The size of the shards that are open or being read. */
+    long bytes() {
+        return counted().mapToLong(shard -> shard.footprint.bytes()).sum();
+    }
+
+    private Stream<Shard> counted() {
+        return Stream.concat(opening.stream(), open.values().stream().filter(shard -> !shard.isDisplaced()));
     }
 
     private void leave(Shard gone) {
@@ -138,7 +198,7 @@ final class Shards {
     /** Opens the shards again whose identity another process has taken over, if they have listeners; closes the others. */
     void settle() {
         for (Shard shard : open.values()) {
-            if (shard.isDisplaced() && !closeIfIdle(shard, 0) && kept[shard.partition] > 0) {
+            if (shard.isDisplaced() && !closeIfIdle(shard, 0, false) && kept[shard.partition] > 0) {
                 giveBack(take(shard.partition));
             }
         }
@@ -154,21 +214,23 @@ final class Shards {
         return new KafkaObjectsException(Reason.CLOSED, "the objects of this instance are closed: open them again");
     }
 
-    private void awaitRoom() {
-        long end = System.nanoTime() + layout.patience().toNanos();
+    private void awaitRoom(BooleanSupplier hasRoom, int partition, String full, String setting) {
+        long end = System.nanoTime() + patienceNanos;
         try {
-            while (!room.tryAcquire()) {
-                if (!closeOldest() && room.tryAcquire(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-                    return;
-                }
+            while (!hasRoom.getAsBoolean()) {
                 checkOpen();
-                if (System.nanoTime() > end) {
+                if (closeOne(byAge().stream()
+                        .filter(shard -> shard.partition != partition)
+                        .toList())) {
+                    continue;
+                }
+                if (System.nanoTime() - end > 0) {
                     throw new KafkaObjectsException(
                             Reason.TOO_MANY_SHARDS,
-                            "all of the " + most
-                                    + " shards that may be open are in use, or have listeners, or changes that no"
-                                    + " broker has confirmed: allow more with openShards(...)");
+                            full + " are in use, have listeners, or have changes that no broker has confirmed: allow"
+                                    + " more with " + setting + "(...)");
                 }
+                TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
             }
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();
@@ -177,11 +239,16 @@ final class Shards {
     }
 
     void giveBack(Shard shard) {
+        shard.usedAt = System.nanoTime();
+        giveBackUnused(shard);
+    }
+
+    /** Gives a shard back after work that should not keep it open. */
+    void giveBackUnused(Shard shard) {
         ReentrantLock door = doors[shard.partition];
         door.lock();
         try {
             shard.users--;
-            shard.usedAt = System.nanoTime();
         } finally {
             door.unlock();
         }
@@ -202,32 +269,63 @@ final class Shards {
         }
     }
 
-    /** Closes the shards that were not used for a while. */
-    void closeIdle() {
-        for (Shard shard : open.values()) {
-            closeIfIdle(shard, idle.toNanos());
+    /** Closes the shards that were not used for a while, and those that no longer fit since shards have grown. The one that was used last always fits. */
+    void trim() {
+        long idle = TimeUnit.NANOSECONDS.convert(limits.idle());
+        open.values().forEach(shard -> closeIfIdle(shard, idle, false));
+        boolean goesOn = true;
+        while (goesOn && open.size() > 1 && !fits()) {
+            List<Shard> byAge = byAge();
+            goesOn = closeOne(byAge.subList(0, Math.max(0, byAge.size() - 1)));
         }
     }
 
-    private boolean closeOldest() {
-        List<Shard> byAge = open.values().stream()
-                .sorted(Comparator.comparingLong((Shard shard) -> shard.usedAt - System.nanoTime()))
+    private List<Shard> byAge() {
+        record Aged(Shard shard, long age) {} // the times must not change while they are sorted
+        long now = System.nanoTime();
+        return open.values().stream()
+                .map(shard -> new Aged(shard, now - shard.usedAt))
+                .sorted(Comparator.comparingLong(Aged::age).reversed())
+                .map(Aged::shard)
                 .toList();
-        return byAge.stream().anyMatch(shard -> closeIfIdle(shard, 0));
+    }
+
+    private boolean closeOne(List<Shard> candidates) {
+        return candidates.stream().anyMatch(shard -> closeIfIdle(shard, 0, false))
+                || candidates.stream().anyMatch(shard -> closeIfIdle(shard, 0, true));
+    }
+
+    /* A shard that is changed all the time is never confirmed by chance, so its users wait a moment. While no broker answers, that is tried rarely. */
+    private boolean drain(Shard shard) {
+        if (System.nanoTime() - drainAt < 0) {
+            return false;
+        }
+        try {
+            shard.outlet().confirmation().get(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException late) {
+            drainAt = System.nanoTime() + DRAIN_PAUSE_NANOS;
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
     }
 
     /* what is not confirmed would not be found when the shard is opened again */
-    private boolean closeIfIdle(Shard shard, long nanos) {
+    private boolean closeIfIdle(Shard shard, long nanos, boolean drains) {
         ReentrantLock door = doors[shard.partition];
         if (!door.tryLock()) {
             return false;
         }
         try {
+            if (shard.users > 0 || kept[shard.partition] > 0) {
+                return false; // first of all: a user may hold the replica's lock, and wait for this one
+            }
             boolean isDone = shard.isDisplaced()
                     || (System.nanoTime() - shard.usedAt >= nanos
                             && !shard.outlet().isBehind()
-                            && shard.outlet().isConfirmed());
-            if (!isDone || shard.users > 0 || kept[shard.partition] > 0 || !open.remove(shard.partition, shard)) {
+                            && (shard.outlet().isConfirmed() || (drains && drain(shard))));
+            if (!isDone || !open.remove(shard.partition, shard)) {
                 return false;
             }
             if (shard.isDisplaced()) {
@@ -243,9 +341,9 @@ final class Shards {
         return true;
     }
 
-    @Nullable
-    Shard find(int partition) {
-        return open.get(partition);
+    /** Those that are being read now. */
+    List<Shard> opening() {
+        return List.copyOf(opening);
     }
 
     /** Those that are open now. */
@@ -253,7 +351,7 @@ final class Shards {
         return List.copyOf(open.values());
     }
 
-    /** Opens no more shards. */
+    /** Refuses all further use. */
     void close() {
         closed = true;
     }

@@ -45,22 +45,30 @@ final class StateWriter {
     }
 
     /**
-     * Writes a first marker, which has no states, so that the number of shards is known from the beginning. Needs no fence: it counts only as long as no
-     * states were written, and several of them say the same.
+     * Refuses another number of shards than before. If the topics are new, writes a first marker, which has only that number. It needs no fence: it counts
+     * only as long as no states were written.
      */
-    void begin(Producer<byte[], byte[]> producer) {
-        byte[] marker = Marker.none(layout.shards()).toBytes();
-        var unused = producer.send(new ProducerRecord<>(layout.states(), 0, MARKER, marker));
+    static void begin(Clients clients, Layout layout, Producer<byte[], byte[]> producer) {
+        if (clients.reading(
+                reader -> new LogReader(reader, layout, 0).newestMarker().offset() < 0)) {
+            byte[] marker = Marker.none(layout.shards()).toBytes();
+            clients.write(producer, new ProducerRecord<>(layout.states(), 0, MARKER, marker));
+        }
     }
 
     /** Writes the states of a shard, and opens it for that; returns the newest marker then. */
     Marker write(int partition) throws InterruptedException, ExecutionException, TimeoutException {
         Shard shard = shards.take(partition);
-        try (Producer<byte[], byte[]> writer = clients.transactional(layout.states() + "." + partition, LONGEST)) {
-            writer.initTransactions();
-            return write(shard, writer);
+        try {
+            Producer<byte[], byte[]> writer = clients.transactional(layout.states() + "." + partition, LONGEST);
+            try {
+                writer.initTransactions();
+                return write(shard, writer);
+            } finally {
+                writer.close(Duration.ofMillis(Clients.ATTEMPT_MILLIS));
+            }
         } finally {
-            shards.giveBack(shard);
+            shards.giveBackUnused(shard);
         }
     }
 
@@ -69,8 +77,9 @@ final class StateWriter {
         Marker last = awaitLast(shard);
         shard.intake.retry();
         Intake.Reflected reflected = shard.intake.reflected();
-        if (reflected.next() == last.next()) {
-            return last;
+        if (reflected.next() <= last.next() && shard.intake.position() >= last.next()) {
+            return last; // a marker goes back only with a log that has lost its end: the changes before it may be
+            // deleted
         }
         Replica replica = shard.replica;
         VersionVector version = replica.version();
@@ -99,12 +108,13 @@ final class StateWriter {
                 isBase ? states.bytes() : last.baseBytes(),
                 isBase ? 0 : last.laterBytes() + states.bytes(),
                 version);
-        writer.send(new ProducerRecord<>(layout.states(), shard.partition, MARKER, marker.toBytes()))
-                .get();
+        var record = new ProducerRecord<>(layout.states(), shard.partition, MARKER, marker.toBytes());
+        long offset = writer.send(record).get().offset();
         writer.commitTransaction();
+        awaitVisible(shard.partition, offset);
         written.incrementAndGet();
         if (isBase) {
-            deleteBefore(shard.partition, first);
+            deleteBefore(new TopicPartition(layout.states(), shard.partition), first);
         }
         return marker;
     }
@@ -128,15 +138,26 @@ final class StateWriter {
         return last;
     }
 
+    /* A commit returns before readers can see it. If the old base went in between, they would find no marker at all. */
+    private void awaitVisible(int partition, long offset) throws InterruptedException, TimeoutException {
+        TopicPartition states = new TopicPartition(layout.states(), partition);
+        long end = System.nanoTime() + layout.patience().toNanos();
+        while (clients.reading(reader -> LogReader.end(reader, states)) <= offset) {
+            if (System.nanoTime() - end > 0) {
+                throw new TimeoutException("the new states of partition " + partition + " cannot be read yet");
+            }
+            TimeUnit.MILLISECONDS.sleep(2);
+        }
+    }
+
     private static long failures(Replica replica) {
         return replica.stats().refused().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
-    private void deleteBefore(int partition, long offset) throws InterruptedException, ExecutionException {
-        admin.deleteRecords(
-                        Map.of(new TopicPartition(layout.states(), partition), RecordsToDelete.beforeOffset(offset)))
+    void deleteBefore(TopicPartition log, long offset) throws InterruptedException, ExecutionException {
+        admin.deleteRecords(Map.of(log, RecordsToDelete.beforeOffset(offset)))
                 .all()
                 .get();
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,8 +40,8 @@ final class Topics {
         this.end = System.nanoTime() + layout.patience().toNanos();
     }
 
-    /** Returns for how long changes are kept; zero if without end. */
-    Duration check(Duration retention) {
+    /** Returns after how long the brokers delete changes; empty if they never do. */
+    Optional<Duration> check() {
         try {
             List<String> names = List.of(layout.changes(), layout.states());
             List<String> missing = new ArrayList<>();
@@ -50,7 +51,7 @@ final class Topics {
                 }
             }
             if (!missing.isEmpty()) {
-                create(missing, retention);
+                create(missing);
             }
             Map<String, TopicDescription> topics = awaitAll(names);
             topics.values().forEach(this::checkPartitions);
@@ -59,8 +60,8 @@ final class Topics {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "the topics of '" + layout.name()
-                            + "' cannot be looked at: check bootstrap.servers, and that the brokers run"
-                            + " and let this process in (" + failure.getMessage() + ")",
+                            + "' cannot be checked: check bootstrap.servers, and that the brokers run"
+                            + " and accept this process (" + failure + ")",
                     failure);
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();
@@ -85,8 +86,7 @@ final class Topics {
         }
     }
 
-    private void create(List<String> names, Duration retention)
-            throws ExecutionException, InterruptedException, TimeoutException {
+    private void create(List<String> names) throws ExecutionException, InterruptedException, TimeoutException {
         int brokers = get(admin.describeCluster().nodes()).size();
         short replicas = (short) Math.min(WANTED_REPLICAS, brokers);
         List<NewTopic> topics = new ArrayList<>();
@@ -94,7 +94,7 @@ final class Topics {
             Map<String, String> settings = new HashMap<>();
             settings.put("cleanup.policy", "delete");
             settings.put("retention.bytes", FOREVER);
-            settings.put("retention.ms", name.equals(layout.changes()) ? "" + retention.toMillis() : FOREVER);
+            settings.put("retention.ms", FOREVER); // the instances delete what the states reflect
             settings.put("unclean.leader.election.enable", "false");
             settings.put("min.insync.replicas", "" + Math.min(2, replicas));
             topics.add(new NewTopic(name, layout.shards(), replicas).configs(settings));
@@ -139,13 +139,13 @@ final class Topics {
         return new KafkaObjectsException(Reason.WRONG_TOPIC, "the topic " + topic + " " + problem);
     }
 
-    private Duration checkSettings(Map<String, TopicDescription> topics)
+    private Optional<Duration> checkSettings(Map<String, TopicDescription> topics)
             throws ExecutionException, InterruptedException, TimeoutException {
         Map<ConfigResource, Config> all = get(admin.describeConfigs(topics.keySet().stream()
                         .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                         .toList())
                 .all());
-        long retention = 0;
+        long retention = -1;
         for (Map.Entry<ConfigResource, Config> each : all.entrySet()) {
             String topic = each.getKey().name();
             Config settings = each.getValue();
@@ -154,8 +154,7 @@ final class Topics {
             if (topic.equals(layout.states())) {
                 require(topic, settings, "retention.ms", FOREVER);
             } else {
-                retention =
-                        Math.max(0, Long.parseLong(settings.get("retention.ms").value()));
+                retention = Long.parseLong(settings.get("retention.ms").value());
             }
             if (Long.parseLong(settings.get("max.message.bytes").value()) < Bundle.MOST_BYTES + 10_000) {
                 throw wrong(topic, "takes messages of less than 1 MiB: set max.message.bytes to 1048588 or more");
@@ -177,7 +176,7 @@ final class Topics {
                         topic);
             }
         }
-        return Duration.ofMillis(retention);
+        return retention < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(retention));
     }
 
     private static void require(String topic, Config settings, String name, String wanted) {

@@ -19,13 +19,15 @@ final class Upkeep implements Runnable {
 
     private final Shards shards;
     private final BundleWriter writer;
+    private final boolean hadEarlierProcess;
     private volatile boolean closed;
     private final Semaphore wanted = new Semaphore(0);
     private long collectedAt = System.nanoTime();
     private boolean failing;
     final AtomicLong bundles = new AtomicLong();
 
-    Upkeep(Shards shards, BundleWriter writer) {
+    Upkeep(Shards shards, BundleWriter writer, boolean hadEarlierProcess) {
+        this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;
         this.writer = writer;
     }
@@ -41,27 +43,30 @@ final class Upkeep implements Runnable {
 
     @Override
     public void run() {
-        attempt("a transaction of an earlier process cannot be ended", writer::begin);
+        if (hadEarlierProcess) {
+            attempt("a transaction of an earlier process cannot be ended", writer::begin);
+        }
         while (!closed) {
             boolean isDone = true;
             for (Shard shard : shards.all()) {
                 if (!closed && !shard.isDisplaced() && shard.outlet().isBehind()) {
-                    isDone &= attempt("changes cannot be written", () -> writeAll(shard));
+                    isDone &= attempt("changes cannot be written", () -> write(shard));
                 }
             }
             attempt("a shard cannot be opened again", shards::settle);
-            shards.closeIdle();
+            attempt("shards cannot be closed", shards::trim);
             collect();
             await(isDone);
         }
         writer.close();
     }
 
-    private void writeAll(Shard shard) {
-        boolean isAll = false;
-        while (!isAll && !closed) {
-            isAll = shard.outlet().catchUp(writer);
-            bundles.incrementAndGet();
+    /* one bundle a round, so that a busy shard does not hold up the others */
+    private void write(Shard shard) {
+        shard.outlet().catchUp(writer);
+        bundles.incrementAndGet();
+        if (shard.outlet().isBehind()) {
+            wake();
         }
     }
 

@@ -2,9 +2,13 @@
 package org.crdt4j.kafka;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 
 /** A place in the code where a thread stays until a test lets it go on. */
 final class Gate implements Runnable {
+
+    /** A thread for each task, since tasks wait at gates. */
+    static final Executor THREADS = task -> new Thread(task).start();
 
     private final CountDownLatch reached = new CountDownLatch(1);
     private final CountDownLatch open = new CountDownLatch(1);

@@ -2,29 +2,36 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.replica.ReplicatedCounter;
 import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.replica.Subscription;
 import org.junit.jupiter.api.Test;
 
 /** What an application does with objects on Kafka. */
 final class KafkaObjectsTest {
 
-    private final String name = TestBroker.name();
+    private final String name = SharedBroker.name();
 
     private KafkaObjectsBuilder builder(String instance) {
-        return KafkaObjects.builder(name, TestBroker.shared().properties())
-                .instance(instance)
-                .shards(4);
+        return SharedBroker.builder(name).instance(instance).shards(4);
     }
 
     @Test
@@ -45,10 +52,27 @@ final class KafkaObjectsTest {
     }
 
     @Test
+    void burstOfSmallAndLargeChanges_arrivesWhole_andInOrder() {
+        try (KafkaObjects till = builder("till").open();
+                KafkaObjects office = builder("office").open()) {
+            List<String> values = IntStream.range(0, 600)
+                    .mapToObj(number -> number + "x".repeat(number % 100 == 50 ? Pack.MOST_BYTES : number))
+                    .toList();
+            List<String> received = new CopyOnWriteArrayList<>();
+            office.<String>set("set")
+                    .onChange(change -> received.addAll(change.change().added()));
+            till.confirm(() -> values.forEach(till.<String>set("set")::add)).join();
+            Await.equal(values.size(), received::size);
+            assertEquals(values, received);
+            assertEquals(0, till.stats().bundles());
+        }
+    }
+
+    @Test
     void severalInstances_canBeTheFirst() {
         List<CompletableFuture<KafkaObjects>> opening = IntStream.range(0, 3)
                 .mapToObj(number -> CompletableFuture.supplyAsync(
-                        () -> builder("till-" + number).open()))
+                        () -> builder("till-" + number).open(), Gate.THREADS))
                 .toList();
         opening.forEach(each -> each.join().counter("started").increment());
         opening.forEach(
@@ -75,16 +99,16 @@ final class KafkaObjectsTest {
     }
 
     @Test
-    void listener_hearsChangesOfOthers() {
+    void listener_getsChangesOfOthers() {
         try (KafkaObjects till = builder("till-1").open();
                 KafkaObjects office = builder("office").open()) {
-            List<Object> heard = new CopyOnWriteArrayList<>();
+            List<Object> received = new CopyOnWriteArrayList<>();
             ReplicatedCounter inOffice = office.counter("sold");
             Subscription listening =
-                    inOffice.onChange(change -> heard.add(change.change().toString()));
+                    inOffice.onChange(change -> received.add(change.change().toString()));
             till.counter("sold").increment();
             till.counter("sold").increment();
-            Await.until(() -> heard.size() == 2);
+            Await.until(() -> received.size() == 2);
             listening.close();
         }
     }
@@ -100,11 +124,8 @@ final class KafkaObjectsTest {
             });
             assertEquals(3, till.counter("17/total").value());
 
-            Layout layout = builder("x")
-                    .together(object -> object.substring(0, object.indexOf('/')))
-                    .layout();
             String elsewhere = "18/items";
-            for (int order = 19; layout.partitionOf(elsewhere) == layout.partitionOf("17/items"); order++) {
+            for (int order = 19; till.shardOf(elsewhere) == till.shardOf("17/items"); order++) {
                 elsewhere = order + "/items";
             }
             String other = elsewhere;
@@ -156,7 +177,79 @@ final class KafkaObjectsTest {
             assertEquals(till.version("cart"), seen);
             assertTrue(office.await(seen, Duration.ofMinutes(1)));
             assertEquals(Set.of("milk"), office.<String>set("cart").elements());
+
+            till.counter("stock").increment();
+            assertTrue(office.awaitAsync(till.version(), Duration.ofMinutes(1)).join());
+            assertEquals(1, office.counter("stock").value());
+            assertEquals(
+                    2,
+                    office.shardStats().values().stream()
+                            .mapToInt(ReplicaStats::objects)
+                            .sum());
+
+            ShardVersions never = new ShardVersions(Map.of(0, VersionVector.copyOf(Map.of(ReplicaId.of(7), 1L))));
+            assertFalse(office.await(never, Duration.ZERO));
+            assertFalse(office.awaitAsync(never, Duration.ZERO).join());
         }
+    }
+
+    @Test
+    void listener_goesOn_whenAnotherProcessTakesTheName() {
+        try (KafkaObjects first = builder("till").open();
+                KafkaObjects second = builder("till").open()) {
+            List<String> added = new CopyOnWriteArrayList<>();
+            first.<String>set("cart")
+                    .onChange(change -> added.addAll(change.change().added()));
+            second.<String>set("cart").add("milk");
+            Await.equal(List.of("milk"), () -> added);
+            second.<String>set("cart").add("tea");
+            Await.equal(List.of("milk", "tea"), () -> added);
+            assertEquals(1, first.stats().displaced());
+        }
+    }
+
+    @Test
+    void text_isEditedByTwo_whileItsShardIsClosedAndOpened() {
+        try (KafkaObjects a = builder("a").closeAfter(Duration.ZERO).open();
+                KafkaObjects b = builder("b").open()) {
+            ReplicatedText text = a.text("page");
+            text.append("hello");
+            Await.equal("hello", () -> b.text("page").toString());
+            Await.equal(0, () -> a.stats().openShards());
+            b.text("page").insert(0, "oh, ");
+            text.append(" world");
+            Await.equal("oh, hello world", () -> b.text("page").toString());
+            Await.equal("oh, hello world", text::toString);
+        }
+    }
+
+    @Test
+    void closedInstance_refusesChanges() {
+        Properties shared = SharedBroker.properties();
+        shared.put("transactional.id", "of-the-application");
+        KafkaObjects till = SharedBroker.builder(name, shared).shards(1).open();
+        ReplicatedCounter counter = till.counter("stock");
+        counter.increment();
+        till.close();
+        till.close();
+        assertEquals(
+                Reason.CLOSED,
+                assertThrows(KafkaObjectsException.class, counter::increment).reason());
+    }
+
+    @Test
+    void close_saysSo_ifItIsInterruptedBeforeAllIsConfirmed() {
+        KafkaObjects till = builder("till").open();
+        till.counter("stock").increment();
+        till.engine().shards.all().get(0).intake.stop(); // nothing is read back any more
+        CompletableFuture<Void> receipt =
+                till.confirm(() -> till.counter("stock").increment());
+        Thread.currentThread().interrupt();
+        assertEquals(
+                Reason.UNREACHABLE,
+                assertThrows(KafkaObjectsException.class, till::close).reason());
+        assertTrue(Thread.interrupted());
+        assertThrows(CompletionException.class, receipt::join);
     }
 
     @Test

@@ -19,16 +19,14 @@ import org.junit.jupiter.api.Test;
 /** What would lose data is refused before anything is written, with the remedy. */
 final class RefusalsTest {
 
-    private final String name = TestBroker.name();
+    private final String name = SharedBroker.name();
 
     private KafkaObjectsBuilder builder() {
-        return KafkaObjects.builder(name, TestBroker.shared().properties())
-                .instance("a")
-                .shards(4);
+        return SharedBroker.builder(name).instance("a").shards(4);
     }
 
     private void create(String topic, int partitions, Map<String, String> settings) throws Exception {
-        try (Admin admin = Admin.create(TestBroker.shared().properties())) {
+        try (Admin admin = Admin.create(SharedBroker.properties())) {
             NewTopic created = new NewTopic(name + topic, partitions, (short) 1).configs(settings);
             admin.createTopics(List.of(created)).all().get();
         }
@@ -62,6 +60,11 @@ final class RefusalsTest {
     void anotherNumberOfShards() {
         builder().open().close();
         assertRefused(Reason.WRONG_TOPIC, "shards(4)", builder().shards(3));
+    }
+
+    @Test
+    void noBootstrapServers() {
+        assertRefused(Reason.UNREACHABLE, "bootstrap.servers", KafkaObjects.builder(name, new Properties()));
     }
 
     /** A server that takes connections and says nothing. */

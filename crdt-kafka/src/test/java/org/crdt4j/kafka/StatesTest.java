@@ -2,6 +2,7 @@
 package org.crdt4j.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,21 +20,28 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.register.Stages;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
 /** States are all that is left of changes when their retention has passed: each rule for writing them is broken once here, or tried at its limit. */
 final class StatesTest {
 
-    private final String name = TestBroker.name();
+    private final String name = SharedBroker.name();
 
     private KafkaObjectsBuilder builder(String instance) {
-        return KafkaObjects.builder(name, TestBroker.shared().properties())
-                .instance(instance)
-                .shards(1)
-                .writeStates(Long.MAX_VALUE, Duration.ofHours(1));
+        return SharedBroker.builder(name).instance(instance).shards(1).writeStates(Long.MAX_VALUE, Duration.ofHours(1));
     }
 
     private static Marker writeStates(KafkaObjects objects) {
@@ -44,12 +54,30 @@ final class StatesTest {
 
     /* as retention would */
     private void deleteChangesBefore(Marker marker) throws Exception {
-        try (Admin admin = Admin.create(TestBroker.shared().properties())) {
+        try (Admin admin = Admin.create(SharedBroker.properties())) {
             TopicPartition log = new TopicPartition(name + ".changes", 0);
             admin.deleteRecords(Map.of(log, RecordsToDelete.beforeOffset(marker.next())))
                     .all()
                     .get();
         }
+    }
+
+    private long offset(Admin admin, String topic, OffsetSpec which) {
+        TopicPartition log = new TopicPartition(name + topic, 0);
+        return admin.listOffsets(Map.of(log, which))
+                .partitionResult(log)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .offset();
+    }
+
+    private static Gate pauseFollower(KafkaObjects objects) {
+        Gate gate = new Gate();
+        objects.engine().follower.beforePoll = gate;
+        objects.engine().follower.look();
+        gate.awaitArrival();
+        return gate;
     }
 
     private static Set<String> numbers(int from, int to) {
@@ -76,7 +104,7 @@ final class StatesTest {
             a.<String>set("numbers").addAll(numbers(0, 100));
             Gate gate = new Gate();
             a.engine().stateWriter.beforeCommit = gate;
-            CompletableFuture<Marker> late = CompletableFuture.supplyAsync(() -> writeStates(a));
+            CompletableFuture<Marker> late = CompletableFuture.supplyAsync(() -> writeStates(a), Gate.THREADS);
             gate.awaitArrival();
             Marker newest = writeStates(b);
             for (int round = 1; round < 4; round++) {
@@ -98,16 +126,15 @@ final class StatesTest {
                 KafkaObjects b = builder("b").open()) {
             b.<String>set("numbers").add("first");
             Await.until(() -> a.<String>set("numbers").contains("first"));
-            Gate gate = new Gate();
-            b.engine().follower.beforePoll = gate;
-            gate.awaitArrival();
-            b.<String>set("numbers").add("made asleep");
+            Gate gate = pauseFollower(b);
+            CompletableFuture<Void> receipt =
+                    b.confirm(() -> b.<String>set("numbers").add("made asleep"));
             Await.until(() -> a.<String>set("numbers").contains("made asleep")); // so much may be on its way to b
             a.<String>set("numbers").addAll(numbers(0, 100));
             Await.until(() -> a.<String>set("numbers").size() == 102);
             deleteChangesBefore(writeStates(a));
-            b.engine().follower.beforePoll = () -> {};
             gate.open();
+            receipt.join();
             Await.until(() -> b.<String>set("numbers").size() == 102);
             Await.equal(1L, () -> b.stats().reloaded());
         }
@@ -115,18 +142,121 @@ final class StatesTest {
 
     @Test
     void statesWithChangesThatAreNotConfirmed_doNotCount() {
-        try (KafkaObjects a = builder("a").patience(Duration.ofSeconds(1)).open()) {
+        try (KafkaObjects a = builder("a").open();
+                Admin admin = Admin.create(SharedBroker.properties())) {
             a.<String>set("numbers").add("first");
-            Gate gate = new Gate();
-            a.engine().follower.beforePoll = gate;
-            gate.awaitArrival();
+            Gate gate = pauseFollower(a);
             a.<String>set("numbers").add("second");
-            assertThrows(CompletionException.class, () -> writeStates(a));
-            assertEquals(0, a.stats().statesWritten());
-            a.engine().follower.beforePoll = () -> {};
+            Outlet outlet = a.engine().shards.all().get(0).outlet();
+            a.engine().stateWriter.beforeCommit = () -> assertTrue(outlet.isConfirmed());
+            long before = offset(admin, ".states", OffsetSpec.latest());
+            CompletableFuture<Marker> writing = CompletableFuture.supplyAsync(() -> writeStates(a), Gate.THREADS);
+            Await.until(() -> writing.isDone() || offset(admin, ".states", OffsetSpec.latest()) > before);
+            assertFalse(writing.isDone());
             gate.open();
-            a.confirm(() -> a.<String>set("numbers").add("third")).join();
-            assertTrue(writeStates(a).hasStates());
+            assertTrue(writing.join().hasStates());
+        }
+    }
+
+    @Test
+    void shortLivedInstances_writeStates_andOnlyThenAreChangesDeleted() throws Exception {
+        try (Admin admin = Admin.create(SharedBroker.properties())) {
+            builder("a").open().close();
+            ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, name + ".changes");
+            Config settings = admin.describeConfigs(List.of(topic)).all().get().get(topic);
+            assertEquals("-1", settings.get("retention.ms").value());
+            long twoHoursAgo = System.currentTimeMillis() - Duration.ofHours(2).toMillis();
+            Properties properties = SharedBroker.properties();
+            properties.put("key.serializer", ByteArraySerializer.class);
+            properties.put("value.serializer", ByteArraySerializer.class);
+            Replica earlier = Replica.builder("earlier").open();
+            try (Producer<byte[], byte[]> log = new KafkaProducer<>(properties)) {
+                var unused = log.send(new ProducerRecord<>(
+                        topic.name(), 0, twoHoursAgo, ChangeKey.ofBirth(earlier.id(), 1), new byte[0]));
+                earlier.onLocalEvent(event -> {
+                    var sent = log.send(new ProducerRecord<>(
+                            topic.name(), 0, twoHoursAgo, ChangeKey.ofChange(1, event.last()), event.message()));
+                });
+                earlier.counter("old").increment(5);
+            }
+            try (KafkaObjects b =
+                    builder("b").keepChanges(Duration.ofMinutes(90)).open()) {
+                Await.equal(2L, () -> offset(admin, ".changes", OffsetSpec.earliest()));
+                assertEquals(1, b.stats().statesWritten());
+            }
+            try (KafkaObjects c = builder("c").open()) {
+                assertEquals(5, c.counter("old").value());
+            }
+        }
+    }
+
+    @Test
+    void changeThatIsRefused_holdsTheMarker_untilItIsTaken() throws Exception {
+        AtomicReference<Duration> slow = new AtomicReference<>(Duration.ofDays(30));
+        InstantSource clock = () -> Instant.now().minus(slow.get());
+        try (KafkaObjects a = builder("a").open();
+                KafkaObjects b =
+                        builder("b").replicas(replica -> replica.time(clock)).open()) {
+            b.confirm(() -> b.counter("before").increment()).join();
+            a.confirm(() -> a.<String>register("register").assign("of the future"))
+                    .join();
+            Await.equal(1L, () -> b.stats().late());
+            Marker held = writeStates(b);
+            assertEquals(b.engine().shards.all().get(0).intake.position() - 1, held.next());
+            deleteChangesBefore(held);
+            slow.set(Duration.ZERO);
+            assertEquals(held.next() + 1, writeStates(b).next());
+            assertEquals(
+                    Optional.of("of the future"), b.<String>register("register").value());
+        }
+    }
+
+    @Test
+    void recordOfANewerRelease_neverMovesTheMarkerBack() throws Exception {
+        try (KafkaObjects a = builder("a").open();
+                KafkaObjects old = builder("old").open()) {
+            old.confirm(() -> old.counter("count").increment()).join();
+            Gate gate = pauseFollower(old);
+            Intake intake = old.engine().shards.all().get(0).intake;
+            intake.take(new ConsumerRecord<>(name, 0, intake.position() - 1, new byte[] {99}, new byte[0]));
+            gate.open();
+            a.confirm(() -> a.counter("count").increment()).join();
+            Marker newest = writeStates(a);
+            assertEquals(newest, writeStates(old));
+        }
+    }
+
+    @Test
+    void sleeperWhoseNameWasTaken_isNotConfirmedByTheStatesOfTheOther() throws Exception {
+        try (KafkaObjects first = builder("a").open();
+                KafkaObjects second = builder("a").open()) {
+            first.confirm(() -> first.<String>set("set").add("before")).join();
+            Gate gate = pauseFollower(first);
+            second.confirm(() -> second.<String>set("set").addAll(numbers(0, 10)))
+                    .join();
+            CompletableFuture<Void> lost =
+                    first.confirm(() -> first.<String>set("set").add("void"));
+            second.confirm(() -> second.<String>set("set").add("after")).join();
+            deleteChangesBefore(writeStates(second));
+            gate.open();
+            Throwable refusal =
+                    assertThrows(CompletionException.class, lost::join).getCause();
+            assertEquals(Reason.DISPLACED, ((KafkaObjectsException) refusal).reason());
+            assertEquals(
+                    second.<String>set("set").elements(),
+                    first.<String>set("set").elements());
+        }
+    }
+
+    @Test
+    void displacedShard_givesNoPlaceForAMarker() {
+        try (KafkaObjects first = builder("a").open();
+                KafkaObjects second = builder("a").open()) {
+            Shard held = first.engine().shards.take(0); // as by a writer of states
+            second.confirm(() -> second.counter("count").increment()).join();
+            Await.until(held::isDisplaced);
+            assertThrows(IllegalStateException.class, held.intake::reflected);
+            first.engine().shards.giveBack(held);
         }
     }
 
@@ -139,9 +269,12 @@ final class StatesTest {
             a.engine().stateWriter.beforeCommit = () -> {
                 throw new IllegalStateException("the states cannot be written");
             };
-            a.counter("changes").increment();
+            a.confirm(() -> a.counter("changes").increment()).join();
             Await.equal(Set.of(0), () -> a.stats().overdue());
             Await.until(() -> a.stats().statesFailed() > 0);
+            try (KafkaObjects b = builder("b").open()) {
+                assertEquals(1, b.counter("changes").value()); // not deleted, old as it is
+            }
         }
     }
 

@@ -19,15 +19,13 @@ public final class BrokerRun {
     private static final int SLICES = 100;
     private static final int KILL_AT = 20;
 
-    /** A broker that can be stopped. */
-    public interface Broker {
-
-        /** Stops it. */
-        void stop();
-
-        /** Starts it again, with all that it had. */
-        void start();
-    }
+    /**
+     * A broker that can be stopped.
+     *
+     * @param stop stops it
+     * @param start starts it again, with all that it had
+     */
+    public record Broker(Runnable stop, Runnable start) {}
 
     private final FleetJob job;
     private final Fleet fleet;
@@ -58,7 +56,7 @@ public final class BrokerRun {
         Broker stopped = broker;
         if (stopped != null) {
             fleet.askAll("cut", List.of());
-            stopped.stop();
+            stopped.stop().run();
             feed(arrivals, stopAt, startAt, "running, broker stopped");
             story.beforeHealing(fleet);
             cut = new RunResult.Cut(
@@ -83,7 +81,7 @@ public final class BrokerRun {
 
     private Duration restart(Broker stopped) throws IOException {
         progress.phase("starting the broker");
-        stopped.start();
+        stopped.start().run();
         long start = System.nanoTime();
         fleet.heal();
         fleet.converge();

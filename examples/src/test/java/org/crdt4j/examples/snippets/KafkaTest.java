@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.examples.warehouse.LocalBroker;
+import org.crdt4j.examples.broker.LocalBroker;
 import org.crdt4j.kafka.KafkaObjects;
 import org.crdt4j.kafka.ShardVersions;
 import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YText;
 import org.junit.jupiter.api.Test;
 
 final class KafkaTest {
@@ -23,6 +26,7 @@ final class KafkaTest {
         try (LocalBroker broker = new LocalBroker()) {
             open(broker.properties());
             use(broker.properties());
+            editYjsDocument(broker.properties());
         }
     }
 
@@ -66,5 +70,27 @@ final class KafkaTest {
         assertTrue(seen);
         assertEquals(Set.of("tea", "milk"), objects.<String>set("17/items").elements());
         objects.close();
+    }
+
+    /* Here, since no library depends on both modules. Each edit is made in a shard that was opened again, before the type was known there. */
+    private static void editYjsDocument(Properties kafkaProperties) {
+        for (String word : List.of("one ", "two ", "three")) {
+            try (KafkaObjects objects = KafkaObjects.builder("pages", kafkaProperties)
+                    .instance("editor")
+                    .shards(1)
+                    .open()) {
+                ReplicatedYDocument.of(objects, "page").update(page -> {
+                    YText text = page.text("text");
+                    text.insert(text.length(), word);
+                });
+            }
+        }
+        try (KafkaObjects objects =
+                KafkaObjects.builder("pages", kafkaProperties).shards(1).open()) {
+            assertEquals(
+                    "one two three",
+                    ReplicatedYDocument.of(objects, "page")
+                            .read(page -> page.text("text").toString()));
+        }
     }
 }

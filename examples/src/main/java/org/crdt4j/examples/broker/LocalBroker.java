@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.examples.warehouse;
+package org.crdt4j.examples.broker;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,10 +18,9 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
-import org.crdt4j.examples.fleet.BrokerRun;
 
 /** A broker of Apache Kafka in this process, on loopback, with its data in a temporary folder. For demos and tests: it is started by internal API of Kafka. */
-public final class LocalBroker implements BrokerRun.Broker, AutoCloseable {
+public final class LocalBroker implements AutoCloseable {
 
     private final Path folder = Files.createTempDirectory("crdt-kafka");
     private final Properties settings = new Properties();
@@ -35,7 +34,7 @@ public final class LocalBroker implements BrokerRun.Broker, AutoCloseable {
      */
     public LocalBroker() throws IOException {
         String controller = "127.0.0.1:" + freePort();
-        String log = folder.resolve("log").toString();
+        String log = log().toString();
         String listeners = "PLAINTEXT://" + address + ",CONTROLLER://" + controller;
         settings.put("process.roles", "broker,controller");
         settings.put("node.id", "1");
@@ -51,6 +50,9 @@ public final class LocalBroker implements BrokerRun.Broker, AutoCloseable {
             settings.put(each + ".min.isr", "1");
         }
         settings.put("group.initial.rebalance.delay.ms", "0");
+        settings.put("auto.create.topics.enable", "false");
+        settings.put("broker.heartbeat.interval.ms", "200"); // starting and stopping wait for heartbeats
+        settings.put("log.cleaner.dedupe.buffer.size", "2097152");
         settings.put("log.index.size.max.bytes", "65536");
         try {
             new Formatter()
@@ -92,13 +94,18 @@ public final class LocalBroker implements BrokerRun.Broker, AutoCloseable {
         return properties;
     }
 
-    @Override
+    /** {@return the folder that has a folder for each partition} */
+    public Path log() {
+        return folder.resolve("log");
+    }
+
+    /** Stops it, and keeps its data. */
     public void stop() {
         server.shutdown();
         server.awaitShutdown();
     }
 
-    @Override
+    /** Starts it again. */
     public void start() {
         server = started();
     }

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+
+/**
+ * An upper bound of the encoded size of a shard: its size when it was last measured, plus all messages since. Changes often replace each other, so it is
+ * measured again before it costs another shard its place. Thread-safe.
+ */
+final class Footprint {
+
+    private final AtomicLong bytes = new AtomicLong();
+    private volatile long measured;
+
+    void add(int messageBytes) {
+        bytes.addAndGet(messageBytes);
+    }
+
+    /** Notes that all messages so far were states, so that measuring would gain little. */
+    void settle() {
+        measured = bytes.get();
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    /** Encodes the replica, but only if the bound has doubled: so the cost is constant for each change. */
+    synchronized void measure(Replica replica) {
+        long before = bytes.get();
+        if (before <= 2 * measured) {
+            return;
+        }
+        long sum = 0;
+        try {
+            Iterator<byte[]> messages = replica.messagesSince(VersionVector.empty());
+            while (messages.hasNext()) {
+                sum += messages.next().length;
+            }
+        } catch (IllegalStateException closed) { // meanwhile; or this thread is within an update of the replica
+            return;
+        }
+        measured = sum;
+        bytes.addAndGet(sum - before);
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Consecutive changes of one writer in one record, each after its length in two bytes. A record costs Kafka's clients about as much time as a change costs a
+ * replica. Not thread-safe.
+ */
+final class Pack {
+
+    /** Fits into a batch of the producer's default size. */
+    static final int MOST_BYTES = 15_000;
+
+    private @Nullable ByteBuffer bytes;
+    private long last;
+
+    boolean isEmpty() {
+        return bytes == null;
+    }
+
+    boolean hasRoomFor(byte[] message) {
+        return Short.BYTES + message.length <= (bytes == null ? MOST_BYTES : bytes.remaining());
+    }
+
+    void add(byte[] message, long event) {
+        if (bytes == null) {
+            bytes = ByteBuffer.allocate(MOST_BYTES);
+        }
+        bytes.putShort((short) message.length).put(message);
+        last = event;
+    }
+
+    /** The last number of the last change. */
+    long last() {
+        return last;
+    }
+
+    /** Empties it, and returns the value of its record. */
+    byte[] take() {
+        byte[] value = bytes == null ? new byte[0] : Arrays.copyOf(bytes.array(), bytes.position());
+        bytes = null;
+        return value;
+    }
+
+    /** The messages in the value of a record; null if it is no pack. */
+    static @Nullable List<byte[]> split(byte[] value) {
+        List<byte[]> messages = new ArrayList<>();
+        ByteBuffer rest = ByteBuffer.wrap(value);
+        while (rest.hasRemaining()) {
+            int length = rest.remaining() < Short.BYTES ? -1 : rest.getShort();
+            if (length < 0 || length > rest.remaining()) {
+                return null;
+            }
+            byte[] message = new byte[length];
+            rest.get(message);
+            messages.add(message);
+        }
+        return messages;
+    }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.crdt4j.replica.CatchUp;
+import org.junit.jupiter.api.Test;
+
+/** The open shards are bounded by their size. */
+final class OpenBytesTest {
+
+    private static final String VALUE = "x".repeat(10_000);
+    private static final int SHARDS = 3;
+
+    private final String name = SharedBroker.name();
+
+    /* one on each shard */
+    private final List<String> objects = IntStream.range(0, SHARDS)
+            .mapToObj(shard -> IntStream.iterate(0, number -> number + 1)
+                    .mapToObj(number -> "object" + number)
+                    .filter(object -> builder().layout().partitionOf(object) == shard)
+                    .findFirst()
+                    .orElseThrow())
+            .toList();
+
+    private KafkaObjectsBuilder builder() {
+        return SharedBroker.builder(name)
+                .shards(SHARDS)
+                .together(object -> object.split("/", -1)[0])
+                .writeStates(Long.MAX_VALUE, Duration.ofHours(1));
+    }
+
+    private void fill(KafkaObjects instance) {
+        objects.forEach(object -> instance.<String>register(object).assign(VALUE));
+    }
+
+    @Test
+    void shardsAreClosed_whenTheyGrow_andWhenAnotherIsOpened() {
+        try (KafkaObjects a = builder().openBytes(25_000).open()) {
+            fill(a);
+            Await.equal(2, () -> a.stats().openShards());
+            for (String object : objects) {
+                assertEquals(Optional.of(VALUE), a.<String>register(object).value());
+                KafkaStats stats = a.stats();
+                assertTrue(stats.openBytes() > 10_000 && stats.openBytes() <= 25_000, stats.toString());
+            }
+        }
+    }
+
+    @Test
+    void changesThatReplaceEachOther_closeNothing() {
+        try (KafkaObjects a = builder().openBytes(70_000).open()) {
+            fill(a);
+            for (int change = 0; change < 20; change++) {
+                a.<String>register(objects.get(0)).assign(VALUE + change);
+            }
+            Await.until(() -> a.stats().openBytes() <= 70_000);
+            assertEquals(SHARDS, a.stats().openShards());
+            assertEquals(SHARDS, a.stats().opened());
+        }
+    }
+
+    @Test
+    void shardsAboveTheLimit_areOpenedOneAtATime_byAnyNumberOfThreads() {
+        try (KafkaObjects a = builder().open()) {
+            fill(a);
+        }
+        try (KafkaObjects b = builder().openBytes(1).open()) {
+            objects.stream()
+                    .map(object -> CompletableFuture.supplyAsync(
+                            () -> b.<String>register(object).value(), Gate.THREADS))
+                    .toList()
+                    .forEach(read -> assertEquals(Optional.of(VALUE), read.join()));
+            assertEquals(1, b.stats().openShards());
+        }
+    }
+
+    @Test
+    void shardsWithListeners_stay_andTheNextOneIsRefused() {
+        try (KafkaObjects a = builder().openBytes(1).open()) {
+            a.<String>register(objects.get(0)).onChange(change -> {});
+            a.<String>register(objects.get(0)).assign(VALUE);
+            a.engine().shards.patienceNanos = 0;
+            KafkaObjectsException refusal = assertThrows(
+                    KafkaObjectsException.class, () -> a.counter(objects.get(1)).increment());
+            assertEquals(Reason.TOO_MANY_SHARDS, refusal.reason());
+            assertTrue(refusal.getMessage().contains("openBytes"), refusal.getMessage());
+            assertEquals(1, a.stats().openShards());
+        }
+    }
+
+    @Test
+    void shardThatIsBeingRead_reportsProgress() throws Exception {
+        String first = objects.get(0);
+        try (KafkaObjects a = builder().open()) {
+            a.confirm(() -> IntStream.range(0, 1_200)
+                            .forEach(number -> a.counter(first + "/" + number).increment()))
+                    .join();
+            a.engine().stateWriter.write(0);
+        }
+        try (KafkaObjects b = builder().open()) {
+            List<CatchUp> progress = new ArrayList<>();
+            b.engine().shards.beforeReading = shard -> {
+                shard.replica.listenerCalls().forPeersBy(Runnable::run); // between two messages
+                shard.replica.onChange(first, change -> b.catchUp().ifPresent(progress::add));
+            };
+            assertEquals(1, b.counter(first + "/0").value());
+            assertTrue(
+                    progress.stream().anyMatch(each -> each.expected() == 1_200 && each.received() > 0), "" + progress);
+            assertEquals(Optional.empty(), b.catchUp());
+        }
+    }
+}

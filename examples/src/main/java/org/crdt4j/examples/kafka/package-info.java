@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** Measures crdt-kafka on a real broker, beside Kafka's plain clients: {@code crdt demo kafka --measure speed} and {@code --measure size}. */
+@NullMarked
+package org.crdt4j.examples.kafka;
+
+import org.jspecify.annotations.NullMarked;
