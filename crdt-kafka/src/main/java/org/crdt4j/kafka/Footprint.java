@@ -40,7 +40,7 @@ final class Footprint {
             while (messages.hasNext()) {
                 sum += messages.next().length;
             }
-        } catch (IllegalStateException closed) { // meanwhile; or this thread is within an update of the replica
+        } catch (IllegalStateException closed) { // meanwhile
             return;
         }
         measured = sum;

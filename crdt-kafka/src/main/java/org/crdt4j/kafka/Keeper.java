@@ -18,6 +18,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
 
 /**
  * Has the states of shards written when enough has changed, and deletes old changes that they reflect. The instances divide the shards among them as members of a group; that only spares work, and
@@ -156,8 +157,19 @@ final class Keeper implements Runnable {
     /* By the age of the changes, not of this process: it may never run for a whole interval. */
     private Mark find(int partition) {
         long now = System.nanoTime();
-        long next = clients.reading(reader ->
-                new LogReader(reader, layout, partition).newestMarker().marker().next());
+        long next;
+        try {
+            next = clients.reading(reader -> new LogReader(reader, layout, partition)
+                    .newestMarker()
+                    .marker()
+                    .next());
+        } catch (KafkaObjectsException damaged) { // it must not hold up the other partitions
+            if (damaged.reason() != Reason.DATA_MISSING) {
+                throw damaged;
+            }
+            note("the states of partition " + partition + " cannot be written", damaged);
+            return new Mark(0, now, now + RETRY_NANOS, true, true);
+        }
         return new Mark(next, now, now, next < firstYounger(partition, rules.interval()), isOld(partition, next));
     }
 

@@ -140,7 +140,7 @@ final class Shards {
                 if (opening.addIfAbsent(shard)) {
                     beforeReading.accept(shard);
                 }
-                awaitRoom(() -> fits() || isAlone(shard), partition, full, "openBytes");
+                awaitRoom(() -> fitsWith(shard) || isAlone(shard), partition, full, "openBytes");
             });
         } finally {
             opening.removeIf(shard -> shard.partition == partition);
@@ -152,10 +152,15 @@ final class Shards {
         return opening.indexOf(shard) == 0 && open.values().stream().allMatch(Shard::isDisplaced);
     }
 
-    private boolean fits() {
-        if (bytes() > limits.bytes()) {
-            counted().forEach(shard -> shard.footprint.measure(shard.replica));
+    /* Measures no other shard: a thread may hold the lock of its replica, and wait for this shard. */
+    private boolean fitsWith(Shard shard) {
+        if (!fits()) {
+            shard.footprint.measure(shard.replica);
         }
+        return fits();
+    }
+
+    private boolean fits() {
         return bytes() <= limits.bytes();
     }
 
@@ -274,10 +279,19 @@ final class Shards {
         long idle = TimeUnit.NANOSECONDS.convert(limits.idle());
         open.values().forEach(shard -> closeIfIdle(shard, idle, false));
         boolean goesOn = true;
-        while (goesOn && open.size() > 1 && !fits()) {
+        while (goesOn && isTooLarge()) {
             List<Shard> byAge = byAge();
             goesOn = closeOne(byAge.subList(0, Math.max(0, byAge.size() - 1)));
         }
+    }
+
+    /* Measures from half the limit on, so that the bounds are tight when another shard needs room. */
+    private boolean isTooLarge() {
+        if (bytes() <= limits.bytes() / 2) {
+            return false;
+        }
+        open.values().forEach(shard -> shard.footprint.measure(shard.replica));
+        return !fits();
     }
 
     private List<Shard> byAge() {

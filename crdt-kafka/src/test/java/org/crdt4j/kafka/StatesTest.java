@@ -191,6 +191,32 @@ final class StatesTest {
     }
 
     @Test
+    void shardThatLacksChanges_isRefused_andHoldsUpNoOther() throws Exception {
+        try (Admin admin = Admin.create(SharedBroker.properties());
+                KafkaObjects a = builder("a").shards(2).open()) {
+            a.confirm(() -> numbers(0, 10).forEach(number -> a.counter(number).increment()))
+                    .join();
+            TopicPartition log = new TopicPartition(name + ".changes", 1);
+            admin.deleteRecords(Map.of(log, RecordsToDelete.beforeOffset(2)))
+                    .all()
+                    .get();
+        }
+        try (KafkaObjects b =
+                builder("b").shards(2).writeStates(1, Duration.ofHours(1)).open()) {
+            String damaged = numbers(0, 10).stream()
+                    .filter(number -> b.shardOf(number) == 1)
+                    .findAny()
+                    .orElseThrow();
+            assertEquals(
+                    Reason.DATA_MISSING,
+                    assertThrows(KafkaObjectsException.class, b.counter(damaged)::value)
+                            .reason());
+            Await.equal(Set.of(1), () -> b.stats().overdue());
+            Await.until(() -> b.stats().statesWritten() > 0);
+        }
+    }
+
+    @Test
     void changeThatIsRefused_holdsTheMarker_untilItIsTaken() throws Exception {
         AtomicReference<Duration> slow = new AtomicReference<>(Duration.ofDays(30));
         InstantSource clock = () -> Instant.now().minus(slow.get());
