@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.DuplicateReplicaException;
@@ -223,6 +224,11 @@ final class Intake {
             retry();
             retryAt = start + 10 * (System.nanoTime() - start);
         }
+    }
+
+    /** Does something while no record is taken. */
+    synchronized <R> R paused(Supplier<R> work) {
+        return work.get();
     }
 
     synchronized boolean isComplete() {

@@ -2,11 +2,13 @@
 package org.crdt4j.kafka;
 
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
@@ -83,7 +85,6 @@ final class StateWriter {
         }
         Replica replica = shard.replica;
         VersionVector version = replica.version();
-        long failures = failures(replica);
         boolean isBase = !last.hasStates() || last.isOutweighed();
         writer.beginTransaction();
         Bundle.Written states = Bundle.write(
@@ -91,13 +92,9 @@ final class StateWriter {
                 layout.states(),
                 shard.partition,
                 null,
-                replica.messagesSince(isBase ? VersionVector.empty() : last.version()));
+                states(shard, isBase ? VersionVector.empty() : last.version()));
         shard.outlet().confirmation().get(layout.patience().toMillis(), TimeUnit.MILLISECONDS);
         beforeCommit.run();
-        if (failures(replica) > failures) {
-            throw new IllegalStateException("something in partition " + shard.partition
-                    + " cannot be encoded, so its states would lack it; the log of the replica says what");
-        }
         long first = states.first().get().offset();
         Marker marker = new Marker(
                 layout.shards(),
@@ -148,6 +145,34 @@ final class StateWriter {
             }
             TimeUnit.MILLISECONDS.sleep(2);
         }
+    }
+
+    private static Iterator<byte[]> states(Shard shard, VersionVector since) {
+        Iterator<byte[]> messages = encode(shard, () -> shard.replica.messagesSince(since));
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return messages.hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                return encode(shard, messages::next);
+            }
+        };
+    }
+
+    /* A replica leaves out what it cannot encode, and counts that with the messages that it refuses. So it takes none meanwhile. */
+    private static <R> R encode(Shard shard, Supplier<R> step) {
+        return shard.intake.paused(() -> {
+            long before = failures(shard.replica);
+            R result = step.get();
+            if (failures(shard.replica) > before) {
+                throw new IllegalStateException("something in partition " + shard.partition
+                        + " cannot be encoded, so its states would lack it; the log of the replica says what");
+            }
+            return result;
+        });
     }
 
     private static long failures(Replica replica) {

@@ -227,6 +227,7 @@ final class StatesTest {
             a.confirm(() -> a.<String>register("register").assign("of the future"))
                     .join();
             Await.equal(1L, () -> b.stats().late());
+            b.engine().stateWriter.beforeCommit = b.engine().shards.all().get(0).intake::retry; // as the follower may
             Marker held = writeStates(b);
             assertEquals(b.engine().shards.all().get(0).intake.position() - 1, held.next());
             deleteChangesBefore(held);
