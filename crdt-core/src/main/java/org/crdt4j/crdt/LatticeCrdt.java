@@ -2,18 +2,25 @@
 package org.crdt4j.crdt;
 
 import java.util.Objects;
+import java.util.function.Consumer;
+import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of the types without dots whose state is an immutable value: the join of all deltas, local and received.
+ * Base class of the types without dots: the state is itself a delta, and only grows.
  *
  * @param <D> its deltas; {@code join} must return the object it is called on if the other delta adds nothing
  * @param <C> its change reports
  */
-public abstract class LatticeCrdt<D extends Delta<D>, C> extends DotlessCrdt<D, C> {
+public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
+
+    /* The state is the join of all deltas, local and received. collected is the join of the deltas made inside inOneDelta, and null outside
+     * of it. */
 
     private final D bottom;
     private D state;
+    private @Nullable D collected;
+    private @Nullable Consumer<? super C> observer;
 
     /**
      * Creates an empty live object.
@@ -37,12 +44,19 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> extends DotlessCrdt<D, 
      * @return the same delta, even if this replica already had all of it: others may not have it
      */
     protected final D commit(D delta) {
-        join(delta);
-        return collect(delta);
+        grow(delta);
+        if (collected != null) {
+            collected = collected.join(delta);
+        }
+        return delta;
     }
 
     @Override
     public final boolean join(D delta) {
+        return grow(delta);
+    }
+
+    private boolean grow(D delta) {
         D before = state;
         D joined = before.join(delta);
         if (joined == before) {
@@ -50,8 +64,11 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> extends DotlessCrdt<D, 
         }
         state = joined;
         grown();
-        if (hasObserver()) {
-            notifyObserver(change(before, joined));
+        if (observer != null) {
+            C change = change(before, joined);
+            if (change != null) {
+                observer.accept(change);
+            }
         }
         return true;
     }
@@ -69,20 +86,48 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> extends DotlessCrdt<D, 
     protected abstract @Nullable C change(D before, D after);
 
     @Override
-    protected final Crdt<D, ?> newEmpty() {
-        return new LatticeCrdt<D, C>(bottom) {
-            @Override
-            public Object value() {
-                return state();
-            }
+    public final D inOneDelta(Runnable mutators) {
+        D outer = collected;
+        collected = bottom;
+        try {
+            mutators.run();
+            return collected;
+        } finally {
+            collected = outer == null ? null : outer.join(collected);
+        }
+    }
 
-            @Override
-            protected @Nullable C change(D before, D after) {
-                return null;
-            }
+    /** Returns the whole state, since there are no dots that tell old from new. */
+    @Override
+    public final D deltaSince(VersionVector seen) {
+        Objects.requireNonNull(seen, "seen");
+        return state;
+    }
 
-            @Override
-            public void checkInvariants() {}
-        };
+    /** Does nothing: the state has no smaller form. */
+    @Override
+    public final void compact(VersionVector stable) {
+        Objects.requireNonNull(stable, "stable");
+    }
+
+    @Override
+    public final void observe(@Nullable Consumer<? super C> newObserver) {
+        observer = newObserver;
+    }
+
+    /** Equal if the states are equal. */
+    @Override
+    public final boolean equals(Object object) {
+        return object instanceof LatticeCrdt<?, ?> other && state.equals(other.state);
+    }
+
+    @Override
+    public final int hashCode() {
+        return state.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return getClass().getSimpleName() + "[" + value() + "]";
     }
 }

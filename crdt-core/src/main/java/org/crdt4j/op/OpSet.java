@@ -19,24 +19,36 @@ import org.crdt4j.set.ReadableSet;
  * @param <O> the operations
  */
 public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & ReadableSet<E>, D extends Delta<D>, O>
-        extends KernelCrdt<T, D, SetChange<E>, O> implements ReadableSet<E>
-        permits OpAddWinsSet, OpRemoveWinsSet, OpGrowOnlySet, OpTwoPhaseSet {
+        extends KernelCrdt<T, D, SetChange<E>, O> permits OpAddWinsSet, OpRemoveWinsSet, OpGrowOnlySet, OpTwoPhaseSet {
 
     OpSet(CrdtType<T, D, SetChange<E>> kernel) {
         super(kernel);
     }
 
-    @Override
+    /**
+     * Returns whether an element is in the set.
+     *
+     * @param element the element
+     * @return whether it is present
+     */
     public boolean contains(Object element) {
         return kernel().contains(element);
     }
 
-    @Override
+    /**
+     * Counts the elements.
+     *
+     * @return their number
+     */
     public int size() {
         return kernel().size();
     }
 
-    @Override
+    /**
+     * Returns the elements.
+     *
+     * @return a read-only live view
+     */
     public Set<E> elements() {
         return kernel().elements();
     }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ValueChange;
 
@@ -162,7 +161,7 @@ public final class BloomFilter extends Sketch {
     }
 
     @Override
-    protected Crdt<Marks, ?> newEmpty() {
+    Sketch emptyCopy() {
         return new BloomFilter((BloomShape) shape());
     }
 }

@@ -4,7 +4,6 @@ package org.crdt4j.sketch;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ValueChange;
 
@@ -109,7 +108,7 @@ public final class DistinctCount extends Sketch {
     }
 
     @Override
-    protected Crdt<Marks, ?> newEmpty() {
+    Sketch emptyCopy() {
         return new DistinctCount((LogLogShape) shape());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.ValueChange;
 
@@ -24,6 +25,14 @@ public abstract sealed class Sketch extends DotlessCrdt<Marks, ValueChange<Long>
         ElementHash.requireLibrary();
         this.shape = shape;
         this.live = new LiveMarks(shape);
+    }
+
+    /** Returns an empty sketch of the same shape. */
+    abstract Sketch emptyCopy();
+
+    @Override
+    protected final Crdt<Marks, ?> newEmpty() {
+        return emptyCopy();
     }
 
     final Shape shape() {
