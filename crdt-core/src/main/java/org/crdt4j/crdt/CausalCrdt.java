@@ -484,9 +484,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /** Equal if class, store and context are equal, regardless of the replica. */
     @Override
     public final boolean equals(Object object) {
-        return object instanceof CausalCrdt<?, ?> other
-                && other.getClass() == getClass()
-                && state().equals(other.state());
+        return object instanceof CausalCrdt<?, ?> that && that.getClass() == getClass() && state().equals(that.state());
     }
 
     @Override

@@ -94,7 +94,7 @@ final class Listeners {
             if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
                 LOGGER.log(
                         Level.WARNING,
-                        "listeners of ''{0}'' do not keep up with the changes: each of them is told the difference"
+                        "listeners of ''{0}'' do not keep up with the changes: each one receives the difference"
                                 + " since its last call (merged {1} times since this replica was opened)",
                         name,
                         calls.merged.get());
@@ -250,10 +250,8 @@ final class Listeners {
                 if (!recipient.isGone()) {
                     notice.run();
                 }
-            } catch (
-                    Throwable
-                            failure) { // including errors, and checked exceptions, which other JVM languages throw
-                                       // undeclared
+            } catch (Throwable failure) { // including errors, and checked exceptions, which other JVM languages throw
+                // undeclared
                 // so
                 long failures;
                 synchronized (lock) {

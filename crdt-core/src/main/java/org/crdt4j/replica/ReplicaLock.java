@@ -34,10 +34,6 @@ final class ReplicaLock {
         busy = isBusy;
     }
 
-    boolean isBusy() {
-        return busy;
-    }
-
     /** Whether a thread that does not already hold the lock can change the replica. */
     boolean isOpen() {
         synchronized (lock) {
@@ -126,9 +122,9 @@ final class ReplicaLock {
 
     private void checkNotWithin() {
         if (busy) {
-            throw new IllegalStateException("within a query or an update of replica '" + name
-                    + "' it must not be used for anything but reading: do one after the other;"
-                    + " several objects are changed together by the handles that update(tx -> ...) gives");
+            throw new IllegalStateException("replica '" + name + "' is read-only inside read(...) and update(...):"
+                    + " make the calls one after the other, or change several objects together with the handles of"
+                    + " update(tx -> ...)");
         }
     }
 }

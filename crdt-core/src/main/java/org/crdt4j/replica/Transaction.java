@@ -163,7 +163,7 @@ public final class Transaction implements ReplicaObjects {
         checkGoingOn();
         if (mutating) {
             throw new IllegalStateException(
-                    "within a query or an update of one object another one can only be read: do one after the other");
+                    "other objects are read-only inside read(...) and update(...): make the calls one after the other");
         }
         mutating = true;
         state.setUpdating(true);

@@ -130,10 +130,6 @@ final class Elements {
         map().put(span.name(), span);
     }
 
-    void addRemovedElsewhere(CausalContext names) {
-        removedElsewhere = removedElsewhere.join(names);
-    }
-
     /** Takes a span out, and returns whether it was present. */
     boolean take(Span span) {
         return map().remove(span.name()) != null;

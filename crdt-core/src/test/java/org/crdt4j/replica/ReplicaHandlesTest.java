@@ -292,7 +292,7 @@ class ReplicaHandlesTest {
                 eu::checkpoint,
                 eu::digest,
                 eu::close);
-        String advice = "must not be used for anything but reading: do one after the other";
+        String advice = "is read-only inside read(...) and update(...): make the calls one after the other";
         tags.update(set -> {
             set.add("a");
             uses.forEach(use -> assertRefused(IllegalStateException.class, advice, use));

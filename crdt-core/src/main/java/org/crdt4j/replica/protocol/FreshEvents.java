@@ -103,8 +103,8 @@ public final class FreshEvents {
                 && push.last() > state.received().contiguous(origin)
                 && state.retirements().contains(origin)) {
             throw new StaleReplicaException(
-                    "replica " + origin + " was retired, and is back: it takes a new identity as soon as"
-                            + " it hears of that, and what it has made meanwhile comes with its next answer");
+                    "replica " + origin + " was retired and is back: it takes a new identity when it receives"
+                            + " its retirement, and then sends its changes again");
         }
     }
 
@@ -139,9 +139,8 @@ public final class FreshEvents {
     /** Refuses an implausible event number. */
     void checkPossible(ReplicaId origin, long event) {
         if (state.rules().isImpossible(event)) {
-            throw new LimitExceededException(
-                    "event " + event + " of replica " + origin + ", but nobody makes more than " + SyncRules.MOST_EVENTS
-                            + ": whoever sent that is broken, or hostile");
+            throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
+                    + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
         }
     }
 
@@ -172,7 +171,7 @@ public final class FreshEvents {
     }
 
     private static IncompatibleTypeException early() {
-        return new IncompatibleTypeException("an event has not come on which others build");
+        return new IncompatibleTypeException("it depends on an event that has not arrived");
     }
 
     private List<Part> ready(List<Part> parts, ReplicaId origin) {

@@ -387,7 +387,7 @@ public final class UnreadableObjects {
                         state.received().contiguous(origin), unreadable.clock().contiguous(origin));
                 if (needed.max(origin) > known) {
                     throw new IncompatibleTypeException("it builds on event " + needed.max(origin) + " of replica "
-                            + origin + ", which has not come yet: it can be read when that is here");
+                            + origin + ", which has not arrived: it becomes readable with that event");
                 }
             }
         }
