@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +30,9 @@ public final class RealYjs implements AutoCloseable {
     private static final Path SOURCES = Path.of("src", "test", "js");
     private static final Path PLACE = Path.of("target", "js");
 
-    /* Indicates that npm has failed, so that the other tests of this build do not wait for it again. */
+    /* Indicates that npm has failed, so that the other tests of this build do not wait for it again. A later build tries again. */
     private static final Path FAILED = PLACE.resolve("failed");
+    private static final Duration NOT_AGAIN = Duration.ofMinutes(10);
 
     private static final List<String> INSTALL = List.of(
             "npm",
@@ -89,11 +92,21 @@ public final class RealYjs implements AutoCloseable {
             }
         }
         if (!isCurrent) {
-            if (Files.exists(FAILED) || !succeeds(INSTALL, PLACE)) {
+            if (Files.exists(FAILED)
+                    && Files.getLastModifiedTime(FAILED)
+                            .toInstant()
+                            .plus(NOT_AGAIN)
+                            .isAfter(Instant.now())) {
+                abort("npm has just failed to install Yjs: it was NOT tested against.");
+            }
+            if (!succeeds(INSTALL, PLACE)) {
                 Files.writeString(FAILED, "");
                 abort("npm cannot install Yjs here: it was NOT tested against.");
             }
-            Files.copy(SOURCES.resolve("package-lock.json"), PLACE.resolve("installed.json"));
+            Files.copy(
+                    SOURCES.resolve("package-lock.json"),
+                    PLACE.resolve("installed.json"),
+                    StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
