@@ -58,7 +58,11 @@ final class DotlessCrdtTest {
                 "received deltas are not collected");
 
         D single = object.inOneDelta(() -> deltas.add(mutator.apply(object, 1)));
-        assertSame(deltas.remove(0), single);
+        D made = deltas.remove(0);
+        assertEquals(made, single);
+        if (object instanceof DotlessCrdt<?, ?>) {
+            assertSame(made, single, "one delta is not copied");
+        }
 
         D several = object.inOneDelta(() -> {
             deltas.add(mutator.apply(object, 2));

@@ -159,7 +159,7 @@ class TransactionTest {
             }
         });
         assertEquals(6, refusals.size());
-        assertTrue(refusals.get(1).contains("by the handles that update(tx -> ...) gives"), refusals.get(1));
+        assertTrue(refusals.get(1).contains("with the handles of update(tx -> ...)"), refusals.get(1));
         assertEquals(1, eu.counter("stock").value());
     }
 
