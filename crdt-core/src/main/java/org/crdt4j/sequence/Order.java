@@ -98,8 +98,8 @@ final class Order {
             authors = new Authors(key, authors);
         }
         if (number > Authors.MOST) {
-            throw new LimitExceededException(
-                    "more than " + Authors.MOST + " events of one replica: texts and lists cannot number further elements");
+            throw new LimitExceededException("more than " + Authors.MOST
+                    + " events of one replica: texts and lists cannot number further elements");
         }
         authors.add(origin);
         return authors.find(origin, number);

@@ -45,7 +45,8 @@ final class Step {
     }
 
     static IllegalArgumentException foreign() {
-        return new IllegalArgumentException("this history belongs to another kind of object: use a separate history for each object");
+        return new IllegalArgumentException(
+                "this history belongs to another kind of object: use a separate history for each object");
     }
 
     void add(Change change) {
