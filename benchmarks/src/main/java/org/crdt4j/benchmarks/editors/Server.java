@@ -15,6 +15,9 @@ import org.java_websocket.server.WebSocketServer;
 /** An endpoint on a loopback port, with the adapter of the manual. */
 final class Server extends WebSocketServer {
 
+    /** Threads that wait for the disk at the same time share one forced write. */
+    private static final int THREADS = 32;
+
     final CompletableFuture<Integer> port = new CompletableFuture<>();
     private final YEndpoint<String> endpoint;
 
@@ -36,7 +39,7 @@ final class Server extends WebSocketServer {
     }
 
     Server(YEndpoint<String> endpoint) {
-        super(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        super(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), THREADS);
         this.endpoint = endpoint;
         setTcpNoDelay(true);
     }

@@ -17,7 +17,8 @@ public class EditorServer extends WebSocketServer {
     private final YEndpoint<String> endpoint;
 
     public EditorServer(int port, YEndpoint<String> endpoint) {
-        super(new InetSocketAddress("127.0.0.1", port), List.of(new Draft_6455(List.of(), 2 << 20))); // bytes at most
+        // 32 threads, which share the waits for the disk; messages of at most 2 MiB
+        super(new InetSocketAddress("127.0.0.1", port), 32, List.of(new Draft_6455(List.of(), 2 << 20)));
         this.endpoint = endpoint;
         setTcpNoDelay(true); // otherwise a keystroke takes 40 ms
     }
