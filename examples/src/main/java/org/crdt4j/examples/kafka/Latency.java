@@ -22,45 +22,33 @@ final class Latency {
 
     private final BlockingQueue<Long> arrivals = new LinkedBlockingQueue<>();
     private final Samples ours = new Samples();
-    private final Samples direct = new Samples();
     private final Samples plain = new Samples();
     private final Samples readingBack = new Samples();
 
     void run(LocalBroker broker, PrintStream out) throws IOException, InterruptedException {
         Topic topic = new Topic(broker);
-        Topic forDirect = new Topic(broker);
         Topic forOne = new Topic(broker);
         Topic forTwo = new Topic(broker);
         try (KafkaObjects a = topic.builder().instance("a").open();
                 KafkaObjects b = topic.builder().instance("b").open();
-                KafkaObjects c = forDirect.builder().instance("c").open();
-                KafkaObjects d = forDirect
-                        .builder()
-                        .instance("d")
-                        .replicas(replica -> replica.listenerExecutor(Runnable::run))
-                        .open();
                 PlainClient one = new PlainClient(forOne);
                 PlainClient sender = new PlainClient(forTwo);
                 PlainClient receiver = new PlainClient(forTwo)) {
             ReplicatedCounter counter = a.counter("counter");
             b.counter("counter").onChange(change -> arrive());
-            ReplicatedCounter other = c.counter("counter");
-            d.counter("counter").onChange(change -> arrive());
             one.follow(count -> arrive());
             sender.follow(count -> {});
             receiver.follow(count -> arrive());
             for (int round = -WARM_UP; round < ROUNDS; round++) {
                 if (round == 0) {
-                    List.of(ours, direct, plain, readingBack).forEach(Samples::clear);
+                    List.of(ours, plain, readingBack).forEach(Samples::clear);
                 }
                 measure(counter::increment, ours);
-                measure(other::increment, direct);
                 measure(() -> one.send(0, new byte[MESSAGE_BYTES]), plain);
                 measure(() -> sender.send(0, new byte[MESSAGE_BYTES]), readingBack);
             }
         }
         print(out, "change to listener, two instances: ", ours);
-        print(out, "the same, without listener thread: ", direct);
         print(out, "record to consumer, plain clients: ", plain);
         print(out, "the same, the sender reads as well:", readingBack);
         out.printf(Locale.ROOT, "instances to plain clients:         %.2f%n", ours.median() / plain.median());
