@@ -10,13 +10,10 @@ import org.junit.jupiter.api.Test;
 /** The generation of an operation-based object is part of its changes and of its state. */
 final class DeletedOperationsTest {
 
-    private final String name = TestBroker.name();
+    private final String name = SharedBroker.name();
 
     private KafkaObjects open(String instance) {
-        return KafkaObjects.builder(name, TestBroker.shared().properties())
-                .instance(instance)
-                .shards(1)
-                .open();
+        return SharedBroker.builder(name).instance(instance).shards(1).open();
     }
 
     @Test
