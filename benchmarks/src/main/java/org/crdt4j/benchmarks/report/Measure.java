@@ -151,9 +151,9 @@ public enum Measure {
     SMALL_SET_HEAP(OBJECTS, "W10", "heap of a set of three", "object-set-heap"),
 
     UPDATE_INCREMENT(UPDATES, "W12", "increment one of N counters", "W12Update.increment"),
-    UPDATE_INCREMENT_PUSHED(UPDATES, "W12", "the same, with a message for peers", "W12Update.incrementPushed"),
+    UPDATE_INCREMENT_PUSHED(UPDATES, "W12", "increment, with a message for peers", "W12Update.incrementPushed"),
     UPDATE_ADD(UPDATES, "W12", "add to one of N sets", "W12Update.add"),
-    UPDATE_ADD_PUSHED(UPDATES, "W12", "the same, with a message for peers", "W12Update.addPushed"),
+    UPDATE_ADD_PUSHED(UPDATES, "W12", "add, with a message for peers", "W12Update.addPushed"),
     UPDATE_PUT(UPDATES, "W12", "put into one of N maps", "W12Update.put"),
     UPDATE_RECEIVE(UPDATES, "W12", "receive the increment of a peer", "W12Update.receive"),
 
