@@ -12,7 +12,7 @@ import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Subject;
 
-/** An operation-based object that is deleted now and then keeps the laws. It is a counter, so each operation shows in the value. */
+/** An operation-based object that is deleted repeatedly keeps the laws. It is a counter, so each operation shows in the value. */
 final class DeletionLawsTest {
 
     private static final long DELETE = 0;

@@ -199,7 +199,7 @@ public final class KafkaObjectsBuilder {
         return this;
     }
 
-    /* a century is as good as for ever, and can be counted in nanoseconds */
+    /* a century stands for no limit, and still fits into nanoseconds */
     private static Duration positive(Duration time, String what) {
         if (Objects.requireNonNull(time, what).isNegative() || time.isZero()) {
             throw new IllegalArgumentException(what + " must be positive, not " + time);

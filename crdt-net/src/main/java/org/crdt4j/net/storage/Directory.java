@@ -85,7 +85,7 @@ final class Directory {
         return snapshot;
     }
 
-    /** Refuses an update if the snapshot was deleted, without which the journal is useless; looks only now and then if updates are not forced. */
+    /** Refuses an update if the snapshot was deleted, without which the journal is useless; checks only periodically if updates are not forced. */
     void checkSnapshot(long generation, Durability durability) throws IOException {
         boolean isDue = durability == Durability.POWER_LOSS || updates.incrementAndGet() % UPDATES_PER_LOOK == 0;
         if (isDue && Files.notExists(snapshot(generation))) {
