@@ -109,9 +109,6 @@ public final class CausalContext implements DotCover {
      * @return its dots
      */
     public static CausalContext of(DotStore<?> store) {
-        if (store instanceof OneDotMap<?, ?> one) {
-            return of(one.origin(), one.counter());
-        }
         if (store instanceof DotSet.One one) {
             return of(one.origin(), one.counter());
         }

@@ -32,6 +32,10 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     private final Numbering<ReplicaId> dictionary;
     private Object @Nullable [] beside;
 
+    /* the replica of the dot that was written last, and its number */
+    private @Nullable ReplicaId recentOrigin;
+    private int recentNumber;
+
     DotColumn() {
         words = new long[0];
         dictionary = new Numbering<>();
@@ -82,8 +86,12 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /* assigns a number if necessary; returns -1 if there is none left */
     private int numberOf(ReplicaId origin) {
-        int number = dictionary.find(origin);
-        return number >= 0 || dictionary.size() == MAX_REPLICAS ? number : dictionary.add(origin);
+        if (origin != recentOrigin) {
+            int number = dictionary.find(origin);
+            recentNumber = number >= 0 || dictionary.size() == MAX_REPLICAS ? number : dictionary.add(origin);
+            recentOrigin = origin;
+        }
+        return recentNumber;
     }
 
     /** Returns whether the store in a row is a single dot, packed into its word. */
@@ -94,6 +102,11 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     /** Returns the dictionary index of the replica whose dot is in a row, if it {@linkplain #isOne is a single dot}. */
     final int origin(int row) {
         return (int) (words[row] >>> COUNTER_BITS);
+    }
+
+    /** Returns the replica whose dot is in a row, which must be a single dot. */
+    final ReplicaId replica(int row) {
+        return dictionary.get(origin(row));
     }
 
     /** Returns the counter of the dot in a row, 0 if it is not a single dot. */
@@ -130,7 +143,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /** Returns whether a cover contains the dot in a row, which must be a single dot. */
     final boolean isCovered(int row, DotCover cover) {
-        return cover.covers(dictionary.get(origin(row)), counter(row));
+        return cover.covers(replica(row), counter(row));
     }
 
     /** Puts a dot into a row, without its payload, and returns whether it fits. */
@@ -157,7 +170,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final void take(int row, DotColumn<S> from, int fromRow) {
         if (!from.isOne(fromRow)) {
             set(row, from.get(fromRow));
-        } else if (place(row, from.dictionary.get(from.origin(fromRow)), from.counter(fromRow))) {
+        } else if (place(row, from.replica(fromRow), from.counter(fromRow))) {
             takePayload(row, from, fromRow);
         } else {
             setBeside(row, from.get(fromRow));
@@ -190,7 +203,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the slot is not read after this
     private void clearBeside(int row) {
-        if (words[row] == BESIDE && beside != null) {
+        if (beside != null && words[row] == BESIDE) {
             besideWent((S) beside[row]);
             beside[row] = null;
         }
@@ -199,11 +212,10 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // a row is marked BESIDE only if its slot is filled
     final S get(int row) {
-        long word = words[row];
-        if ((word & COUNTER) != 0) {
-            return store(row, dictionary.get((int) (word >>> COUNTER_BITS)), word & COUNTER);
+        if (isOne(row)) {
+            return store(row, replica(row), counter(row));
         }
-        return word == BESIDE ? (S) beside[row] : emptyStore();
+        return words[row] == BESIDE ? (S) beside[row] : emptyStore();
     }
 
     /** Returns the empty store. */
@@ -217,7 +229,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     @Override
     final void forEachDot(int row, DotConsumer action) {
         if (isOne(row)) {
-            action.accept(dictionary.get(origin(row)), counter(row));
+            action.accept(replica(row), counter(row));
         } else {
             get(row).forEachDot(action);
         }

@@ -88,11 +88,15 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @param store the store to put there, or an empty store if everything that the context covers is removed
      * @return the partial map
      */
-    @SuppressWarnings("unchecked") // S is DotSet if one of its objects is a DotSet
+    @SuppressWarnings("unchecked") // S is the class of the store
     public static <K, S extends DotStore<S>> DotMap<K, S> touching(K key, S store) {
-        return store instanceof DotSet.One one
-                ? (DotMap<K, S>) (DotMap<?, ?>) new OneAdd<>(key, one.origin(), one.counter())
-                : new OneKeyMap<>(key, store);
+        if (store instanceof DotSet.One one) {
+            return (DotMap<K, S>) (DotMap<?, ?>) touching(key, one.origin(), one.counter());
+        }
+        if (store instanceof DotFun<?> writes && writes.size() == 1 && writes.value(0) instanceof Stamped<?> write) {
+            return (DotMap<K, S>) (DotMap<?, ?>) OneWrite.of(key, writes.dot(0), write);
+        }
+        return new OneKeyMap<>(key, store);
     }
 
     /**
@@ -105,6 +109,7 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @return the partial map
      */
     public static <K> DotMap<K, DotSet> touching(K key, ReplicaId origin, long counter) {
+        OneDotMap.check(key, origin, counter);
         return new OneAdd<>(key, origin, counter);
     }
 
@@ -368,6 +373,19 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @return whether the delta was joined; if not, nothing has changed
      */
     public boolean take(DotMap<K, S> other, DotCover mine, DotCover theirs, Owner editor) {
+        return false;
+    }
+
+    /**
+     * Joins a delta of one new event in place and adds it to the context, if the event adds a key or replaces the only dot of its key. Looks
+     * into the context only once.
+     *
+     * @param other a delta whose context {@linkplain CausalContext#ofDelta follows from its store}
+     * @param context everything that this side has seen, which includes the dots of this map
+     * @param editor the owner of this map
+     * @return whether the delta was joined; if not, nothing has changed
+     */
+    public boolean take(DotMap<K, S> other, MutableCausalContext context, Owner editor) {
         return false;
     }
 

@@ -123,8 +123,11 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         }
         K key = touched.key(0);
         int hash = KeyRows.hash(key);
-        if (touched instanceof OneDotMap<K, S> event && column instanceof DotColumn<S> dots) {
-            return replace(dots, hash, event);
+        if (touched instanceof OneDotMap<K, S> event) {
+            int place = rows.place(key, hash);
+            S before = place < 0 ? null : column.get(place);
+            putAt(place, hash, event);
+            return before;
         }
         int row = rows.find(key, hash);
         S before = row < 0 ? null : column.get(row);
@@ -137,51 +140,53 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         return owner == editor
                 && !partial
                 && other instanceof OneDotMap<K, S> event
-                && column instanceof DotColumn<S> dots
                 && !mine.covers(event.origin(), event.counter())
-                && take(event, dots, theirs);
+                && takeUnseen(event, theirs);
     }
 
-    private boolean take(OneDotMap<K, S> event, DotColumn<S> dots, DotCover theirs) {
-        int size = rows.size();
-        int row = rows.findOrAdd(event.key(), KeyRows.hash(event.key()));
-        if (row == size) {
-            dots.reserve(rows.capacity());
-        } else if (partial || !dots.isOne(row) || !dots.isCovered(row, theirs)) {
+    private boolean takeUnseen(OneDotMap<K, S> event, DotCover theirs) {
+        int hash = KeyRows.hash(event.key());
+        int place = rows.place(event.key(), hash);
+        boolean isSimple = place < 0 || (!partial && isOneDotIn(place, theirs));
+        if (isSimple) {
+            putAt(place, hash, event);
+        }
+        return isSimple;
+    }
+
+    /* A replaced dot is in this map and so in the context already; only the dot of the event has to be added. */
+    @Override
+    public boolean take(DotMap<K, S> other, MutableCausalContext context, Owner editor) {
+        if (owner != editor || partial || !(other instanceof OneDotMap<K, S> event)) {
             return false;
         }
-        dots.set(row, event);
+        int hash = KeyRows.hash(event.key());
+        int place = rows.place(event.key(), hash);
+        boolean isSimple = place < 0 ? !event.replacesDot() : isOneDotIn(place, event);
+        if (!isSimple || !context.add(event.origin(), event.counter())) {
+            return false;
+        }
+        putAt(place, hash, event);
         return true;
     }
 
-    private @Nullable S replace(DotColumn<S> dots, int hash, OneDotMap<K, S> event) {
-        int size = rows.size();
-        int row = rows.findOrAdd(event.key(), hash);
-        if (row < size) {
-            S before = dots.get(row);
-            dots.set(row, event);
-            return before;
-        }
-        dots.reserve(rows.capacity());
-        dots.set(row, event);
-        return null;
+    /* returns whether a row has a single dot, and a cover contains it */
+    private boolean isOneDotIn(int row, DotCover cover) {
+        return column instanceof DotColumn<S> dots && dots.isOne(row) && dots.isCovered(row, cover);
     }
 
     /** Puts an event at the {@linkplain KeyRows#place place} of its key. */
     void putAt(int place, int hash, OneDotMap<K, S> event) {
-        if (rows.size() == 0) {
-            column = StoreColumn.suiting(event.store());
+        if (!(column instanceof DotColumn<S> dots)) {
+            set(place, event.key(), hash, event.store());
+            return;
         }
         int row = place;
         if (place < 0) {
             row = rows.add(place, event.key(), hash);
-            column.reserve(rows.capacity());
+            dots.reserve(rows.capacity());
         }
-        if (column instanceof DotColumn<S> dots) {
-            dots.set(row, event);
-        } else {
-            column.set(row, event.store());
-        }
+        dots.set(row, event);
     }
 
     void set(K key, S store) {
@@ -344,7 +349,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     /** Joins one event. This usually takes one look-up and writes only a few numbers. */
     void joinDot(OneDotMap<K, S> event, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         boolean isNew = partial || !scope.mine().covers(event.origin(), event.counter());
-        if (isNew && observer == null && column instanceof DotColumn<S> dots && take(event, dots, scope.theirs())) {
+        if (isNew && observer == null && takeUnseen(event, scope.theirs())) {
             scope.markChanged();
         } else {
             joinKey(event.key(), KeyRows.hash(event.key()), event.store(), scope, observer);

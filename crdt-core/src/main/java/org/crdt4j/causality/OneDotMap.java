@@ -15,13 +15,21 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> i
     private final ReplicaId origin;
     private final long counter;
 
+    /* Callers check the arguments, and compute them before they create the object. With a branch between the allocation and these
+     * assignments, the compiler has to add a barrier of the garbage collector to each of them. */
     OneDotMap(K key, ReplicaId origin, long counter) {
+        this.key = key;
+        this.origin = origin;
+        this.counter = counter;
+    }
+
+    /** Checks the arguments of a constructor. */
+    static void check(Object key, ReplicaId origin, long counter) {
+        Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(origin, "origin");
         if (counter < 1) {
             throw new IllegalArgumentException("a dot's counter starts at 1: " + counter);
         }
-        this.key = Objects.requireNonNull(key, "key");
-        this.origin = Objects.requireNonNull(origin, "origin");
-        this.counter = counter;
     }
 
     /** Creates the store. */
@@ -37,6 +45,11 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> i
 
     final long counter() {
         return counter;
+    }
+
+    /** Returns whether the cover has a second dot: that of the event which this one replaces. */
+    boolean replacesDot() {
+        return false;
     }
 
     @Override

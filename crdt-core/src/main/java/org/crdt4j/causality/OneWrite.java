@@ -15,6 +15,11 @@ sealed class OneWrite<K, V> extends OneDotMap<K, DotFun<Stamped<V>>> permits Ove
         this.value = value;
     }
 
+    static <K, V> OneWrite<K, V> of(K key, Dot dot, Stamped<V> write) {
+        check(key, dot.replica(), dot.counter());
+        return new OneWrite<>(key, dot.replica(), dot.counter(), write.time().packed(), write.value());
+    }
+
     final long time() {
         return time;
     }

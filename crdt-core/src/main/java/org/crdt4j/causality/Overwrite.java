@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** The delta of a write that replaces another one. It contains the dot of the replaced write, so it needs no separate context. */
 final class Overwrite<K, V> extends OneWrite<K, V> {
 
-    private final ReplicaId overruledOrigin;
-    private final long overruledCounter;
+    private final ReplicaId replacedOrigin;
+    private final long replacedCounter;
 
     Overwrite(
             K key,
@@ -15,26 +15,31 @@ final class Overwrite<K, V> extends OneWrite<K, V> {
             long counter,
             long time,
             @Nullable V value,
-            ReplicaId overruledOrigin,
-            long overruledCounter) {
+            ReplicaId replacedOrigin,
+            long replacedCounter) {
         super(key, origin, counter, time, value);
-        this.overruledOrigin = overruledOrigin;
-        this.overruledCounter = overruledCounter;
+        this.replacedOrigin = replacedOrigin;
+        this.replacedCounter = replacedCounter;
+    }
+
+    @Override
+    boolean replacesDot() {
+        return true;
     }
 
     @Override
     public boolean covers(ReplicaId replica, long number) {
-        return super.covers(replica, number) || (number == overruledCounter && overruledOrigin.equals(replica));
+        return super.covers(replica, number) || (number == replacedCounter && replacedOrigin.equals(replica));
     }
 
     @Override
     public CausalContext context() {
-        return CausalContext.of(overruledOrigin, overruledCounter, origin(), counter());
+        return CausalContext.of(replacedOrigin, replacedCounter, origin(), counter());
     }
 
     @Override
     public boolean addTo(MutableCausalContext context) {
-        boolean lacked = context.add(overruledOrigin, overruledCounter);
+        boolean lacked = context.add(replacedOrigin, replacedCounter);
         return super.addTo(context) || lacked;
     }
 }

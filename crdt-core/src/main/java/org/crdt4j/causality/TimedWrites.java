@@ -257,17 +257,16 @@ public final class TimedWrites {
             EventSource source) {
         ReplicaId replica = source.replica();
         long event = source.nextEvent();
+        OneDotMap.check(key, replica, event);
         TimedColumn<V> column = columnOf(table);
-        OneWrite<K, V> write = place < 0 || column == null
-                ? new OneWrite<>(key, replica, event, time, value)
-                : new Overwrite<>(
-                        key,
-                        replica,
-                        event,
-                        time,
-                        value,
-                        column.dictionary().get(column.origin(place)),
-                        column.counter(place));
+        OneWrite<K, V> write;
+        if (place < 0 || column == null) {
+            write = new OneWrite<>(key, replica, event, time, value);
+        } else {
+            ReplicaId replacedOrigin = column.replica(place);
+            long replacedCounter = column.counter(place);
+            write = new Overwrite<>(key, replica, event, time, value, replacedOrigin, replacedCounter);
+        }
         table.putAt(place, hash, write);
         return write;
     }

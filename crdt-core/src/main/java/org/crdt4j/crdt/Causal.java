@@ -110,6 +110,11 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
         return false;
     }
 
+    /** Returns whether there is only a store so far, from which the context follows. */
+    boolean hasOnlyStore() {
+        return context == null && store != null;
+    }
+
     /** Returns the context for lookups only, without creating it. */
     DotCover seen() {
         CausalContext known = context;

@@ -77,9 +77,10 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @return the owner
      */
     protected final Owner owner() {
-        Owner present = owner == null ? new Owner() : owner; // not every store is edited in place
-        owner = present;
-        return present;
+        if (owner == null) {
+            owner = new Owner(); // on demand, since not every store is edited in place
+        }
+        return owner;
     }
 
     /**
@@ -113,7 +114,10 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @return the delta
      */
     protected final Causal<S> commit(S changed, Causal<S> committed) {
-        store = changed;
+        if (changed
+                != store) { // usually edited in place, and writing a reference costs a barrier of the garbage collector
+            store = changed;
+        }
         if (collector != null) {
             collector.add(committed);
         }
@@ -149,7 +153,13 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
 
     @Override
     public final boolean join(Causal<S> delta) {
-        return delta.joinInto(this) || join(delta, delta.seen());
+        return delta.joinInto(this) || joinEvent(delta) || join(delta, delta.seen());
+    }
+
+    /* Inside a replica, more counts as seen than the context has, so the context alone cannot tell whether an event is new. */
+    private boolean joinEvent(Causal<S> delta) {
+        MutableCausalContext context = replicaContext.context();
+        return delta.hasOnlyStore() && replicaContext.seen() == context && take(delta.store(), context);
     }
 
     /**
@@ -264,6 +274,18 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @return whether the delta was joined; if not, nothing has changed
      */
     protected boolean take(S theirs, DotCover seen, DotCover senderSaw) {
+        return false;
+    }
+
+    /**
+     * Joins a delta of one event in place and adds it to the context, where that is simple. An optional shortcut, which does not report
+     * changes.
+     *
+     * @param theirs the store of a delta whose context {@linkplain CausalContext#ofDelta follows from it}
+     * @param context everything that this side has seen
+     * @return whether the delta was joined; if not, nothing has changed
+     */
+    protected boolean take(S theirs, MutableCausalContext context) {
         return false;
     }
 

@@ -13,6 +13,7 @@ import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.causality.VersionVector;
@@ -240,6 +241,11 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     @Override
     protected final boolean take(DotMap<K, DotFun<Stamped<V>>> theirs, DotCover seen, DotCover senderSaw) {
         return !hears() && store().take(theirs, seen, senderSaw, owner());
+    }
+
+    @Override
+    protected boolean take(DotMap<K, DotFun<Stamped<V>>> theirs, MutableCausalContext context) {
+        return !hears() && store().take(theirs, context, owner());
     }
 
     @Override

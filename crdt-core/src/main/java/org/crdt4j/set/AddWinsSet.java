@@ -104,12 +104,13 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     public Causal<DotMap<E, DotSet>> add(E element) {
         Objects.requireNonNull(element, "element");
         replicaContext().admit(element);
-        DotMap<E, DotSet> changed = store().ownedBy(owner());
+        Owner editor = owner();
+        DotMap<E, DotSet> changed = store().ownedBy(editor);
         DotMap<E, DotSet> delta = DotMap.touching(
                 element, replicaContext().replica(), replicaContext().nextEvent());
-        DotSet before = changed.replace(delta, owner());
+        DotSet before = changed.replace(delta, editor);
         if (before != null) {
-            return commit(changed, delta, CausalContext.of(before).join(CausalContext.of(delta)));
+            return commit(changed, delta, CausalContext.of(before).join(CausalContext.ofDelta(delta)));
         }
         Causal<DotMap<E, DotSet>> committed = commit(changed, delta);
         if (isObserved()) {
@@ -195,6 +196,11 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     @Override
     protected boolean take(DotMap<E, DotSet> theirs, DotCover seen, DotCover senderSaw) {
         return !isObserved() && store().take(theirs, seen, senderSaw, owner());
+    }
+
+    @Override
+    protected boolean take(DotMap<E, DotSet> theirs, MutableCausalContext context) {
+        return !isObserved() && store().take(theirs, context, owner());
     }
 
     @Override
