@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -300,6 +301,22 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             }
         }
         return retimed.isEmpty() ? empty() : new LogStore<>(retimed, false, null);
+    }
+
+    /**
+     * Returns this store with other dots for its entries, and for their parents.
+     *
+     * @param names returns the new dot for each present one
+     * @return the renamed store
+     */
+    public LogStore<E> renamed(UnaryOperator<Dot> names) {
+        Map<Dot, LogEntry<E>> renamed = new HashMap<>();
+        for (LogEntry<E> entry : entries.values()) {
+            Dot dot = names.apply(entry.dot());
+            Dot[] parents = entry.parents().dots().stream().map(names).toArray(Dot[]::new);
+            renamed.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), DotSet.of(parents)));
+        }
+        return new LogStore<>(renamed, partial, null);
     }
 
     private List<LogEntry<E>> absentFrom(LogStore<E> other) {

@@ -122,7 +122,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters, counters);
         ReplicaId before = new Recovery(state, synchronizer, unreadable).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
-        retirement.opened(isGone ? before : null);
+        retirement.opened(before, isGone);
     }
 
     /**
@@ -142,8 +142,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /**
      * Returns the unique identity. A replica takes a new one, and keeps all its data, when it learns that it was {@linkplain #retire
-     * retired}, or that another replica uses the same identity, unless it has made events since it was opened.
-     * {@link ReplicaStats#identities} counts these changes.
+     * retired}, or that peers know other events of this identity. {@link ReplicaStats#identities} counts these changes.
      *
      * @return the identity
      */
@@ -272,6 +271,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public List<Reaction> receiveAll(List<byte[]> messages) {
         List<Incoming> opened = Incoming.all(messages, state, replicaLock);
         return replicaLock.changing(() -> reception.receiveAll(opened), true);
+    }
+
+    @Override
+    public Optional<byte[]> audit() {
+        return replicaLock.changing(synchronizer::audit, true);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
@@ -60,6 +61,16 @@ public sealed interface ReplicaExchange permits Replica {
      * @return ends it
      */
     Subscription onLocalEvent(Consumer<? super LocalEvent> sink);
+
+    /**
+     * Returns a message with which a peer compares its values with those here. A {@linkplain Replica#digest digest} compares only which events
+     * are visible, so it misses an event number that was used for two different changes. Each call reads the next 20,000 elements or so; a
+     * GossipNode sends one with every 16th digest. A difference is {@linkplain #onDivergence reported and repaired}.
+     *
+     * @return the message for the {@link Replica#receive} of any peer, which ignores it unless it has the same version; empty while this
+     * replica is catching up
+     */
+    Optional<byte[]> audit();
 
     /**
      * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as an

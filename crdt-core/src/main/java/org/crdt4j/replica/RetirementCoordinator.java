@@ -73,18 +73,21 @@ final class RetirementCoordinator {
         return succession;
     }
 
-    /** Must be called after recovery, with the previous identity of the storage if that one is gone. */
-    void opened(@Nullable ReplicaId before) {
+    /** Must be called after recovery, with the identity that the storage had, and whether that one is gone if it is not this one. */
+    void opened(@Nullable ReplicaId before, boolean isGone) {
         state.visibility().publish(); // the content of the snapshot is complete
         lastEventAtFirst = state.lastEvent();
         goOnIfRetired();
-        predecessor = state.id().equals(before) ? null : before;
+        predecessor = isGone && !state.id().equals(before) ? before : null;
+        if (state.id().equals(before) && state.mark().openings() > 0) {
+            state.unconfirmed.begin(updates::hasSinks);
+        }
     }
 
     /**
-     * Receives a message; if it shows that another replica uses this identity, receives it again under a new one. This is not done if this
-     * replica has made events since it was opened: peers may know the same numbers for other changes, so it must not publish them under any
-     * identity.
+     * Receives a message; if it shows that peers know other events of this identity, receives it again under a new one. Unconfirmed events move
+     * to that identity. If the replica has made any other events since it was opened, it refuses the message: it cannot tell which of them peers
+     * have.
      */
     Response receiving(Supplier<Response> receiver) {
         try {
@@ -100,13 +103,30 @@ final class RetirementCoordinator {
         try {
             return receiver.get();
         } catch (DuplicateReplicaException duplicate) { // nothing was changed
-            if (state.lastEvent() != lastEventAtFirst || time.millis() < tiredUntil) {
+            if (state.unconfirmed.exist()) {
+                moveEvents();
+            } else if (state.lastEvent() == lastEventAtFirst && time.millis() >= tiredUntil) {
+                tiredUntil = time.millis() + PAUSE_MILLIS;
+                become(farIncarnation());
+            } else {
                 throw duplicate;
             }
-            tiredUntil = time.millis() + PAUSE_MILLIS;
-            become(farIncarnation());
             return receiver.get();
         }
+    }
+
+    private void moveEvents() {
+        ReplicaId before = state.id();
+        state.unconfirmed.moveTo(farIncarnation());
+        journal.replaceAll(state);
+        counters.add(Metric.DIVERGENCES);
+        counters.add(Metric.IDENTITIES);
+        LOGGER.log(
+                Level.WARNING,
+                "the storage of replica {0} is an earlier state, such as a restored backup: peers know later events."
+                        + " It continues as {1} and keeps both their changes and its own",
+                before,
+                state.id());
     }
 
     private ReplicaId farIncarnation() {

@@ -95,6 +95,10 @@ final class Updates {
         return sinks.add(sink);
     }
 
+    boolean hasSinks() {
+        return !sinks.isEmpty();
+    }
+
     /** Runs mutators and makes their changes one event. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {

@@ -3,6 +3,7 @@ package org.crdt4j.sequence;
 
 import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -13,6 +14,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.SmallCover;
 import org.jspecify.annotations.Nullable;
 
@@ -368,6 +370,21 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             last = next;
         }
         return of(new Elements(content, again, CausalContext.empty()), content, false);
+    }
+
+    /**
+     * Returns this store with the later elements of one replica under another identity. They keep their numbers and positions.
+     *
+     * @param first the first name that changes
+     * @param next the new identity, which sorts directly after the old one
+     * @return the renamed store
+     */
+    public SequenceStore renamed(Dot first, ReplicaId next) {
+        Elements present = all();
+        List<Span> spans = new ArrayList<>();
+        present.spans().forEach(span -> span.rename(first, next, content, spans));
+        Collections.sort(spans);
+        return of(new Elements(content, spans, present.removedElsewhere()), content, body.partial);
     }
 
     /** Compares the elements, regardless of whether the stores are partial. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
@@ -106,6 +107,22 @@ record Span(
     @Override
     public boolean addTo(MutableCausalContext seen) {
         return length == 1 ? seen.add(origin, first) : seen.addInterval(origin, first, last());
+    }
+
+    /** Adds these elements to a list; those of a replica from a number on, and such parents, get another identity. */
+    void rename(Dot from, ReplicaId next, Content content, List<Span> renamed) {
+        boolean isOfReplica = origin.equals(from.replica());
+        if (isOfReplica && first < from.counter() && from.counter() <= last()) {
+            renamed.add(part(first, from.counter() - 1, content));
+            part(from.counter(), last(), content).rename(from, next, content, renamed);
+            return;
+        }
+        Dot above = parent();
+        if (above != null && above.replica().equals(from.replica()) && above.counter() >= from.counter()) {
+            above = new Dot(next, above.counter());
+        }
+        renamed.add(
+                new Span(isOfReplica && first >= from.counter() ? next : origin, first, length, above, left, units));
     }
 
     Span asRemoved() {

@@ -29,6 +29,9 @@ public final class Journal {
     /* whether the records must be replaced, since they belong to another identity */
     private boolean isNeeded;
 
+    /* whether the records cannot even be copied into the snapshot that replaces them */
+    private boolean areRecordsObsolete;
+
     private volatile boolean failed;
     private volatile @Nullable Throwable reason;
     private @Nullable RuntimeException untold;
@@ -219,6 +222,13 @@ public final class Journal {
         }
     }
 
+    /** Like {@link #beginAnew}, for a state that the stored records no longer lead to. If that is not possible, the storage has failed. */
+    public void replaceAll(ReplicaState state) {
+        areRecordsObsolete = true;
+        guarded(() -> beginAnew(state));
+        areRecordsObsolete = false;
+    }
+
     private List<byte[]> portion(Checkpoint current) {
         boolean made = false;
         try {
@@ -277,6 +287,9 @@ public final class Journal {
 
     /* content that cannot be encoded now is copied from the storage */
     private void transcribe(ReplicaState state) {
+        if (areRecordsObsolete) {
+            throw new IllegalStateException("a snapshot is needed, but some stored values cannot be encoded");
+        }
         try (JournalStorage.Snapshot transcript = storage.beginSnapshot()) {
             long length = new StoredStateCopy(state, transcript).write(storage);
             transcript.complete();

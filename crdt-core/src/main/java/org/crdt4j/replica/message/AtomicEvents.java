@@ -102,6 +102,12 @@ public final class AtomicEvents {
         }
     }
 
+    /** Gives an event another origin. */
+    public void rename(Event event, ReplicaId origin) {
+        remove(new Group(event));
+        add(new Event(origin, event.last, event.names));
+    }
+
     private void remove(Group group) {
         latest.remove(group);
         for (String name : group.names) {

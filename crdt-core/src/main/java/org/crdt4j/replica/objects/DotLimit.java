@@ -27,6 +27,11 @@ public final class DotLimit {
      * @return whether there are more
      */
     static boolean isExceeded(int most, Consumer<DotConsumer> dots) {
+        return count(most, dots) < 0;
+    }
+
+    /** Returns the number of dots, or -1 if there are more than a limit. */
+    static int count(int most, Consumer<DotConsumer> dots) {
         int[] seen = {0};
         try {
             dots.accept((origin, counter) -> {
@@ -34,9 +39,9 @@ public final class DotLimit {
                     throw new Reached();
                 }
             });
-            return false;
+            return seen[0];
         } catch (Reached reached) {
-            return true;
+            return -1;
         }
     }
 }

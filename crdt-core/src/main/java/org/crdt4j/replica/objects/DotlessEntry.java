@@ -80,8 +80,14 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     @Override
     public ObjectEntry<T, D, C> copy(ReplicaContext context) {
+        return with(content(), context);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    ObjectEntry<T, D, C> with(Object content, ReplicaContext context) {
         ObjectEntry<T, D, C> copied = new DotlessEntry<>(name(), type(), context, batchLimits);
-        copied.crdt().join(hold(Crdt::state));
+        copied.crdt().join((D) content);
         return copied;
     }
 

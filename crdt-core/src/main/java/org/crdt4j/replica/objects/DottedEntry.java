@@ -168,7 +168,18 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public ObjectEntry<T, Causal<S>, C> copy(ReplicaContext context) {
-        T copied = causalType().over(context, frozenStore());
+        return with(frozenStore(), context);
+    }
+
+    @Override
+    Object content() {
+        return frozenStore();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    ObjectEntry<T, Causal<S>, C> with(Object content, ReplicaContext context) {
+        T copied = causalType().over(context, (S) content);
         return new DottedEntry<>(name(), causalType(), copied, context, batchLimits);
     }
 
@@ -223,6 +234,23 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     @Override
     public Causal<S> unite(ObjectEntry<T, Causal<S>, C> theirs) {
         return crdt().unite(theirs.crdt().frozenStore());
+    }
+
+    /** Whether a pushed delta and a row both have content under a dot, and that content differs. */
+    public boolean differ(Message.Row pushed, Message.Row row, DotCover dot, Codec codec) {
+        Supplier<S> delta = () ->
+                decodeDelta(pushed, codec, HybridTimestamp.MAX).value().store().within(dot);
+        S one = delta.get();
+        S other = decode(row, codec, HybridTimestamp.MAX).value().store().within(dot);
+        return isOnlyDots(one)
+                && isOnlyDots(other)
+                && !one.equals(other)
+                && one.equals(delta.get()); // values need not have an equals method
+    }
+
+    /* each part of a text also has its removals of absent characters */
+    private boolean isOnlyDots(S part) {
+        return !CausalContext.of(part).isEmpty() && part.within(DotCover.NONE).isEmpty();
     }
 
     @Override

@@ -163,6 +163,14 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /** Returns an independent copy in another context, whose clock covers its content. */
     public abstract ObjectEntry<T, D, C> copy(ReplicaContext context);
 
+    /** Returns the store, or the state if the type has no dots. */
+    Object content() {
+        return hold(Crdt::state);
+    }
+
+    /** Returns an object of this name and type with another {@link #content}. */
+    abstract ObjectEntry<T, D, C> with(Object content, ReplicaContext context);
+
     /** Whether a copy would have the same value. */
     public abstract boolean canBeCopied();
 

@@ -16,7 +16,7 @@ public final class Received implements DotCover {
     /* An event raises one entry of the version. The entries left out of the short form still follow from the others, so only that entry is updated,
      * in constant time for any number of retired replicas. The short form is only recomputed for a retirement that is new or not covered yet. */
 
-    private final MutableCausalContext events = new MutableCausalContext();
+    private MutableCausalContext events = new MutableCausalContext();
     private final Retirements retirements;
 
     /* the origins with an event beyond the version */
@@ -87,6 +87,13 @@ public final class Received implements DotCover {
         if (events.addAll(other)) {
             other.origins().forEach(this::noteRaised);
         }
+    }
+
+    /** Removes the latest events of a replica. */
+    void forget(CausalContext latest) {
+        events = new MutableCausalContext(events.snapshot().minus(latest));
+        version = null;
+        isSteady = false;
     }
 
     private void noteRaised(ReplicaId origin) {

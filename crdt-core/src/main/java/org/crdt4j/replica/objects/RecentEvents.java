@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.FreshEvent;
 import org.crdt4j.replica.message.Message;
@@ -112,6 +113,17 @@ public final class RecentEvents {
             }
         });
         return before.build();
+    }
+
+    /** Returns the event that includes a number; null if it is not kept. */
+    public Message.@Nullable Fresh find(ReplicaId origin, long number) {
+        for (int index = 0; index < size; index++) {
+            FreshEvent event = events[at(index)];
+            if (event != null && event.origin().equals(origin) && event.first() <= number && number <= event.last()) {
+                return event.written();
+            }
+        }
+        return null;
     }
 
     /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */

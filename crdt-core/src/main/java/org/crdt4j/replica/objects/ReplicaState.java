@@ -78,6 +78,7 @@ public final class ReplicaState {
     public final ValueChecks valueChecks = new ValueChecks();
     private final EmptyObjects emptyObjects = new EmptyObjects();
     private final VisibleContent visible;
+    public final UnconfirmedEvents unconfirmed = new UnconfirmedEvents(this);
 
     public ReplicaState(
             ReplicaId id,
@@ -318,6 +319,7 @@ public final class ReplicaState {
 
     /** Switches to another identity; the events of the previous one stay unchanged. */
     public void become(ReplicaId next, long lastEventOfIt) {
+        unconfirmed.end();
         id = next;
         lastEvent = lastEventOfIt;
         operationBased.clear();

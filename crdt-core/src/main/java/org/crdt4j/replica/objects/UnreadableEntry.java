@@ -102,6 +102,11 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     }
 
     @Override
+    ObjectEntry<Content, Nothing, Object> with(Object content, ReplicaContext context) {
+        throw refusal();
+    }
+
+    @Override
     public boolean canBeCopied() {
         return false;
     }

@@ -24,6 +24,7 @@ public final class Visibility {
     private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>();
     private final Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = new ConcurrentHashMap<>();
     private Consumer<ObjectEntry<?, ?, ?>> look = entry -> {};
+    private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
 
     Visibility(SyncRules rules) {
         this.rules = rules;
@@ -34,9 +35,17 @@ public final class Visibility {
         look = newLook;
     }
 
+    /** Sets a second such action; null for none. */
+    void watch(@Nullable Consumer<ObjectEntry<?, ?, ?>> newWatcher) {
+        watcher = newWatcher;
+    }
+
     /** Closes an object to readers until {@link #publish}, so that it can be changed. */
     public void close(ObjectEntry<?, ?, ?> entry) {
         look.accept(entry);
+        if (watcher != null) {
+            watcher.accept(entry);
+        }
         if (rules.waitForTheWhole() && entry.close()) {
             closed.add(entry);
         }

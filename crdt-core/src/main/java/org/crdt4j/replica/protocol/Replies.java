@@ -105,7 +105,13 @@ public final class Replies {
     }
 
     byte[] pullRows() {
-        return encode(new Message.Pull(announcing(), false));
+        return pullRows(state.shortVersion());
+    }
+
+    /** Requests the objects that have changed since a version. */
+    byte[] pullRows(VersionVector since) {
+        return encode(
+                new Message.Pull(ProtocolLevel.announcedIn(since, state.rules().protocolLevel()), false));
     }
 
     /** Repeats the request with lists of dots, because a summary could not be resolved. */
@@ -129,6 +135,7 @@ public final class Replies {
 
     /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
     Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
+        state.unconfirmed.noteAnswer();
         boolean isScan = pull.scan() || state.rules().isBelowFloor(pull.version(), state.floor());
         List<Message.Fresh> events = isScan
                 ? List.of()
@@ -168,6 +175,7 @@ public final class Replies {
 
     /** Returns all that a peer at a version lacks, without a further round trip. */
     public Iterator<byte[]> whole(VersionVector seen) {
+        state.unconfirmed.noteAnswer();
         Message.AnswerId answer = state.nextAnswer();
         return state.rules().isBelowFloor(seen, state.floor())
                 ? new Objects(new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST)

@@ -51,6 +51,8 @@ public final class Synchronizer {
     private final Scans scans = new Scans();
     private final Arrivals arrivals = new Arrivals();
     private final Refusals refusals;
+    private final ReuseCheck reuse;
+    private final Audit audit;
 
     public Synchronizer(
             ReplicaState state,
@@ -66,12 +68,18 @@ public final class Synchronizer {
         this.joins = new RowJoin(state, scans, unreadable);
         this.pieces = new PieceReceiver(state, counters, unreadable, joins);
         this.refusals = new Refusals(state, counters);
+        this.reuse = new ReuseCheck(state, replies);
+        this.audit = new Audit(state, counters, replies);
         this.fresh = new FreshEvents(state, counters, unreadable, this::checkIdentity);
     }
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
     public Response receive(Message message, Consumer<Message> keep) {
-        Response response = react(message, keep);
+        Response response = reuse.intercept(message);
+        if (response != null) {
+            return response;
+        }
+        response = react(message, keep);
         if (!state.earlyEvents().isEmpty()) {
             state.earlyEvents().release(event -> isDone(event, keep));
         }
@@ -110,6 +118,11 @@ public final class Synchronizer {
             return Response.NOTHING;
         }
         throw WireInput.corrupt("a " + message.getClass().getSimpleName() + " from a peer");
+    }
+
+    /** Returns the next message of the {@link Audit}, if there is one. */
+    public Optional<byte[]> audit() {
+        return audit.next();
     }
 
     /** Returns the progress of the largest answer in transit. */
@@ -359,7 +372,9 @@ public final class Synchronizer {
     private Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> keep) {
         Message.Range range = digest.range();
         checkEvents(range.header());
-        if (range.isComparison()) {
+        if (Audit.isAudit(range)) {
+            return audit.receive(range, seenBy(range.header()), digest.fingerprint());
+        } else if (range.isComparison()) {
             return comparison.receive(digest);
         }
         if (!state.rangeFingerprint(range.low(), range.high()).equals(digest.fingerprint())) {

@@ -24,6 +24,11 @@ interface Participant {
 
     byte[] digest();
 
+    /** Returns a message that compares values, if there is one. */
+    default Optional<byte[]> audit() {
+        return Optional.empty();
+    }
+
     Reaction receive(byte[] message);
 
     /** Processes the first message, and as many of the following ones as it likes; returns the reactions to them. */
@@ -71,6 +76,11 @@ interface Participant {
         @Override
         public byte[] digest() {
             return replica.digest();
+        }
+
+        @Override
+        public Optional<byte[]> audit() {
+            return replica.audit();
         }
 
         @Override

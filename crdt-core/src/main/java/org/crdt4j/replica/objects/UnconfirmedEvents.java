@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.objects;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.GrowOnlyCounter;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.replica.message.AtomicEvents;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that a replica makes after its storage was opened and before a peer has sent its version. If the storage is a restored
+ * backup, peers know other events under these numbers. The events are then moved to a new identity, so that both histories are kept.
+ * Guarded by the replica's lock.
+ */
+public final class UnconfirmedEvents {
+
+    /* these bound the memory of a replica that has no peers */
+    private static final int MOST_OBJECTS = 100_000;
+    private static final int MOST_DOTS = 500_000;
+
+    /**
+     * An object before its first change.
+     *
+     * @param event this replica's last event on it
+     * @param content its content, from which a counter splits its total; null if it was too large or is not needed
+     */
+    private record Before(long event, @Nullable Object content) {}
+
+    private final ReplicaState state;
+    private final Map<ObjectEntry<?, ?, ?>, Before> changed = new LinkedHashMap<>();
+
+    /* the first event after the opening; null once the numbers are confirmed */
+    private @Nullable Dot first;
+
+    private int dots;
+    private boolean isFirstSent;
+
+    UnconfirmedEvents(ReplicaState state) {
+        this.state = state;
+    }
+
+    /**
+     * Starts after the content of a storage was restored.
+     *
+     * @param isPushing whether an event that is made now is pushed
+     */
+    public void begin(BooleanSupplier isPushing) {
+        Dot next = new Dot(state.id(), state.lastEvent() + 1);
+        first = next;
+        state.visibility().watch(entry -> {
+            isFirstSent |= isPushing.getAsBoolean() && !state.received().covers(next);
+            remember(entry);
+        });
+    }
+
+    private void remember(ObjectEntry<?, ?, ?> entry) {
+        if (changed.size() == MOST_OBJECTS) {
+            end();
+        } else if (!changed.containsKey(entry)) {
+            changed.put(entry, new Before(entry.clock().contiguous(state.id()), earlierContent(entry)));
+        }
+    }
+
+    /* keeping a large store would double its heap, since the next edit copies it */
+    private @Nullable Object earlierContent(ObjectEntry<?, ?, ?> entry) {
+        if (entry.crdt() instanceof GrowOnlyCounter || entry.crdt() instanceof PnCounter) {
+            return entry.content();
+        }
+        int count = entry instanceof DottedEntry<?, ?, ?> dotted
+                ? DotLimit.count(state.batchLimits().partDots(), dotted::forEachVisibleDot)
+                : -1;
+        if (count < 0 || dots + count > MOST_DOTS) {
+            return null;
+        }
+        dots += count;
+        return entry.content();
+    }
+
+    /** Ends it: the numbers are confirmed, or the events can no longer be moved. */
+    public void end() {
+        first = null;
+        changed.clear();
+        state.visibility().watch(null);
+    }
+
+    /** Whether no peer has confirmed the numbers yet. */
+    public boolean isOpen() {
+        return first != null;
+    }
+
+    /** Returns the first number after the opening, while it {@link #isOpen}. */
+    public long first() {
+        return Objects.requireNonNull(first).counter();
+    }
+
+    /** Records that the events may have been sent in an answer. */
+    public void noteAnswer() {
+        isFirstSent = true;
+    }
+
+    /** Whether there are events, and the first one was never sent, so that no version of a peer should cover any. */
+    public boolean areUnsent() {
+        return exist() && !isFirstSent;
+    }
+
+    /** Returns a version without the events. */
+    public VersionVector without(VersionVector version) {
+        return CausalContext.of(version)
+                .minus(events(state.id(), first(), state.lastEvent()))
+                .vector();
+    }
+
+    /** Whether there are events that can still be moved to another identity. */
+    public boolean exist() {
+        return first != null && state.lastEvent() >= first.counter();
+    }
+
+    /**
+     * Moves the events to another identity, under which the replica continues. Every object keeps its value. The old identity ends where
+     * the storage was opened, so that the peers' events under the same numbers count as new.
+     *
+     * @throws DuplicateReplicaException if an object does not allow that; nothing is changed
+     */
+    public void moveTo(ReplicaId next) {
+        Dot from = Objects.requireNonNull(first);
+        ReplicaId old = from.replica();
+        Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> renamed = new LinkedHashMap<>();
+        changed.forEach((entry, before) -> {
+            if (entry.clock().contiguous(old) >= from.counter()) {
+                renamed.put(entry, renamed(entry, before, new Renaming(from, next)));
+            }
+        });
+        long last = state.lastEvent();
+        end();
+        state.received().forget(events(old, from.counter(), last));
+        state.received().fill(next, last);
+        renamed.forEach((before, after) -> {
+            state.index().remove(old, before.clock().contiguous(old));
+            state.replace(before, after);
+        });
+        state.recentEvents().clear();
+        for (AtomicEvents.Event event : List.copyOf(state.atomicEvents().all())) {
+            if (event.origin().equals(old) && event.last() >= from.counter()) {
+                state.atomicEvents().rename(event, next);
+            }
+        }
+        state.become(next, last);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> renamed(
+            ObjectEntry<T, D, C> entry, Before before, Renaming renaming) {
+        ReplicaId old = renaming.first().replica();
+        long last = entry.clock().contiguous(old);
+        MutableCausalContext clock =
+                new MutableCausalContext(entry.clock().snapshot().minus(events(old, before.event + 1, last)));
+        clock.fill(renaming.next(), last);
+        try {
+            /* a retirement names its own event, and a dropped object has left its events in the floor */
+            if (entry.name().equals(Retirements.OBJECT) || !state.contains(entry)) {
+                throw new Renaming.Unsupported();
+            }
+            ObjectEntry<T, D, C> renamed =
+                    entry.with(renaming.of(entry.content(), before.content), new ObjectContext(state, clock));
+            renamed.raiseFloor(entry.floor());
+            return renamed;
+        } catch (Renaming.Unsupported | ArithmeticException obstacle) {
+            throw new DuplicateReplicaException("the storage of replica " + old
+                    + " is an earlier state: peers know other"
+                    + " events after " + (renaming.first().counter() - 1) + ". Its changes of '" + entry.name() + "' ("
+                    + entry.type().name() + ") since it was opened cannot be moved to a new identity. Read what it has"
+                    + " written, start it with an empty storage, and write that again");
+        }
+    }
+
+    private static CausalContext events(ReplicaId origin, long low, long high) {
+        return new CausalContext.Builder().add(origin, low, high).build();
+    }
+}

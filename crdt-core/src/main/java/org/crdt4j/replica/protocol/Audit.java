@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.protocol;
+
+import java.util.List;
+import java.util.Optional;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.message.Fingerprint;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
+import org.crdt4j.replica.objects.Metric;
+import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.objects.ReplicaCounters;
+import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.ValueHash;
+
+/** Compares the values of two replicas with the same version, one range of names at a time. Digests compare only dots. */
+final class Audit {
+
+    /* The message is the range digest of a comparison whose header announces a protocol level. For the first release that is another version than
+     * its own, so it ignores the message. */
+
+    /* a range ends after this many elements, since it is read under the replica's lock */
+    private static final int ENOUGH = 20_000;
+
+    private final ReplicaState state;
+    private final ReplicaCounters counters;
+    private final Replies replies;
+    private String low = "";
+
+    Audit(ReplicaState state, ReplicaCounters counters, Replies replies) {
+        this.state = state;
+        this.counters = counters;
+        this.replies = replies;
+    }
+
+    static boolean isAudit(Message.Range range) {
+        return range.isComparison() && ProtocolLevel.of(range.header()) > ProtocolLevel.FIRST;
+    }
+
+    /** Returns the message for the next range; empty while this replica has events beyond its version. */
+    Optional<byte[]> next() {
+        if (!state.isSettled()) {
+            return Optional.empty();
+        }
+        ValueHash hash = new ValueHash(state);
+        String high = "";
+        for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, "")) {
+            if (hash.work() >= ENOUGH) {
+                high = entry.name();
+                break;
+            }
+            hash.add(entry);
+        }
+        VersionVector header = ProtocolLevel.announcedIn(state.shortVersion(), ProtocolLevel.NEWEST);
+        Message.Range range = new Message.Range(state.nextAnswer(), low, high, header, 1);
+        low = high;
+        return Optional.of(replies.encode(new Message.RangeDigest(range, VersionVector.empty(), hash.sum())));
+    }
+
+    /** Compares a range with that of a peer at the given version, and requests its objects if they differ. */
+    Response receive(Message.Range range, VersionVector version, Fingerprint theirs) {
+        if (!version.equals(state.version()) || !state.isSettled()) {
+            return Response.NOTHING;
+        }
+        ValueHash hash = new ValueHash(state);
+        state.objects().between(range.low(), range.high()).forEach(hash::add);
+        if (hash.sum().equals(theirs)) {
+            return Response.NOTHING;
+        }
+        counters.add(Metric.DIVERGENCES);
+        return Response.replying(
+                List.of(replies.rangePull(new Message.Range(range.answer(), range.low(), range.high(), version, 1))));
+    }
+}

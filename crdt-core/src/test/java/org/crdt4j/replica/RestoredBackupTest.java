@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A backup is restored without the storage noticing, and the replica writes before it meets a peer. */
+class RestoredBackupTest {
+
+    private static final ReplicaId EU = ReplicaId.of(1);
+
+    private static final List<BiConsumer<ReplicaObjects, Random>> CHANGES = List.of(
+            (objects, random) -> objects.set("set").add(random.nextInt(20)),
+            (objects, random) -> objects.set("set").remove(random.nextInt(20)),
+            (objects, random) -> objects.removeWinsSet("removeWins").add(random.nextInt(3)),
+            (objects, random) -> objects.removeWinsSet("removeWins").remove(random.nextInt(3)),
+            (objects, random) -> objects.growOnlySet("growOnly").add(random.nextInt(20)),
+            (objects, random) -> objects.counter("counter").increment(1 + random.nextInt(9)),
+            (objects, random) -> objects.counter("reset").increment(1 + random.nextInt(9)),
+            (objects, random) -> objects.counter("reset").reset(),
+            (objects, random) -> objects.pnCounter("pn").increment(1 + random.nextInt(9)),
+            (objects, random) -> objects.pnCounter("pn").decrement(1 + random.nextInt(9)),
+            (objects, random) -> objects.growOnlyCounter("up").increment(1 + random.nextInt(9)),
+            (objects, random) -> objects.counterMap("counts").increment(random.nextInt(2), 1 + random.nextInt(9)),
+            (objects, random) -> objects.counterMap("counts").remove(random.nextInt(2)),
+            (objects, random) -> objects.register("register").assign(random.nextInt(20)),
+            (objects, random) -> objects.multiValueRegister("multi").assign(random.nextInt(20)),
+            (objects, random) -> objects.map("map").put(random.nextInt(3), random.nextInt(20)),
+            (objects, random) -> objects.map("map").remove(random.nextInt(3)),
+            (objects, random) -> objects.causalLog("log").append(random.nextInt(20)),
+            (objects, random) -> objects.document("document")
+                    .update(document -> document.at("a", "n").increment(1 + random.nextInt(9))),
+            (objects, random) -> objects.document("document")
+                    .update(document -> document.at("a", "t")
+                            .updateText(text -> text.replace(0, Math.min(1, text.length()), "x" + random.nextInt(20)))),
+            (objects, random) -> objects.document("document").clear(),
+            (objects, random) -> objects.text("text").append("<" + random.nextInt(20) + ">"),
+            (objects, random) -> {
+                ReplicatedText text = objects.text("text");
+                int at = random.nextInt(text.length() + 1);
+                text.replace(at, Math.min(text.length(), at + 2), "" + random.nextInt(20));
+            });
+
+    private long now;
+
+    private Replica open(ReplicaId id, Storage storage) {
+        return Replica.builder("replica" + id.id())
+                .id(id)
+                .storage(storage)
+                .time(() -> Instant.ofEpochMilli(now))
+                .open();
+    }
+
+    private static InMemoryStorage copy(Storage storage) {
+        InMemoryStorage copy = new InMemoryStorage();
+        copy.replaceBy(storage.loadSnapshot().orElseThrow());
+        storage.loadRecords().forEach(copy::append);
+        return copy;
+    }
+
+    private void change(Replica replica, Random random, int changes) {
+        for (int left = changes; left > 0; left--) {
+            now++;
+            if (random.nextInt(5) == 0) {
+                replica.update(tx -> random.ints(2, 0, CHANGES.size())
+                        .forEach(index -> CHANGES.get(index).accept(tx, random)));
+            } else {
+                CHANGES.get(random.nextInt(CHANGES.size())).accept(replica, random);
+            }
+        }
+    }
+
+    private static Map<String, Object> values(Replica replica) {
+        Map<String, Object> values = new TreeMap<>();
+        replica.onChange("", values::putAll, change -> {}).close();
+        values.put("log", replica.causalLog("log").snapshot());
+        return values;
+    }
+
+    /* returns the values at the end; the restored replica has the given identity at first */
+    private Map<String, Object> history(long seed, ReplicaId restoredAs) {
+        now = 0;
+        Random random = new Random(seed);
+        Storage disk = new InMemoryStorage();
+        Replica eu = open(EU, disk);
+        Replica us = open(ReplicaId.of(2), new InMemoryStorage());
+        for (int round = 0; round < 2; round++) {
+            change(us, random, 10);
+            Talk.among(eu, us);
+            change(eu, random, 20);
+        }
+        Storage backup = copy(disk);
+        change(eu, random, 15 + random.nextInt(30));
+        Talk.among(eu, us);
+        change(us, random, 10);
+        Replica restored = open(restoredAs, backup);
+        change(restored, random, 15 + random.nextInt(30));
+        Talk.among(seed % 2 == 0 ? restored : us, seed % 2 == 0 ? us : restored);
+        restored.checkInvariants();
+        us.checkInvariants();
+        assertEquals(us.version(), restored.version(), "seed " + seed);
+        assertEquals(values(us), values(restored), "seed " + seed);
+        restored.close();
+        assertEquals(values(us), values(open(restored.id(), backup)), "reopened, seed " + seed);
+        return values(us);
+    }
+
+    @Test
+    void bothHistories_areKeptAsIfTheReplicaHadTakenANewIdentityAtOnce() {
+        LongStream.range(0, Scale.of(30))
+                .forEach(seed -> assertEquals(history(seed, EU.nextIncarnation()), history(seed, EU), "seed " + seed));
+    }
+
+    /** A replica with 10 sales, of which a backup is taken, and a peer. */
+    private final class Shop {
+        final Storage disk = new InMemoryStorage();
+        final Replica eu = open(EU, disk);
+        final Replica us = open(ReplicaId.of(2), new InMemoryStorage());
+        final Storage backup;
+
+        Shop() {
+            sell(eu, "early", 10);
+            backup = copy(disk);
+        }
+
+        Replica restoreAfter(int sales) {
+            sell(eu, "lost", sales);
+            Talk.among(eu, us);
+            return open(EU, backup);
+        }
+    }
+
+    private static void sell(Replica replica, String prefix, int sales) {
+        IntStream.range(0, sales).forEach(sale -> {
+            replica.counter("sold").increment();
+            replica.set("orders").add(prefix + sale);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 5, true", "40, 5, false", "40, 40, true", "40, 40, false", "5, 40, true", "5, 40, false"})
+    void everySaleCountsOnce_whicheverHistoryIsLonger(int before, int after, boolean restoredBegins) {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(before);
+        sell(restored, "new", after);
+        List<Object> changes = new ArrayList<>();
+        restored.<String>set("orders")
+                .onChange(change -> changes.addAll(change.change().added()));
+        Talk.among(restoredBegins ? restored : shop.us, restoredBegins ? shop.us : restored);
+        for (Replica replica : List.of(restored, shop.us)) {
+            assertEquals(10 + before + after, replica.counter("sold").value());
+            assertEquals(10 + before + after, replica.set("orders").size());
+        }
+        assertEquals(before, changes.size(), "listeners only receive the other history");
+        assertNotEquals(EU, restored.id());
+        assertEquals(1, restored.stats().divergences());
+    }
+
+    @Test
+    void eventsThatAPeerHasFromACopyOfTheRunningStorage_stayWhereTheyAre() {
+        for (long seed = 0; seed < Scale.of(20); seed++) {
+            Random random = new Random(seed);
+            Storage disk = new InMemoryStorage();
+            try (Replica first = open(EU, disk)) {
+                change(first, random, 20);
+            }
+            Replica eu = open(EU, disk);
+            change(eu, random, 30);
+            Replica seeded = open(EU.nextIncarnation(), copy(disk));
+            change(seeded, random, random.nextInt(2) * 10);
+            change(eu, random, random.nextInt(2) * 10);
+            Talk.among(seeded, eu);
+            assertEquals(EU, eu.id(), "seed " + seed);
+            assertEquals(seeded.version(), eu.version(), "seed " + seed);
+            assertEquals(values(seeded), values(eu), "seed " + seed);
+        }
+    }
+
+    @Test
+    void changesThatCannotBeMoved_refuseThePeerAndNameTheObject() {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(40);
+        sell(restored, "new", 1);
+        restored.movableList("tasks").add("count the stock");
+        byte[] digest = shop.us.digest();
+        String reason = assertThrows(DuplicateReplicaException.class, () -> restored.receive(digest))
+                .getMessage();
+        assertTrue(reason.contains("'tasks'"), reason);
+        assertEquals(EU, restored.id());
+        assertEquals(11, restored.counter("sold").value());
+        restored.checkInvariants();
+    }
+
+    @Test
+    void audit_findsOtherValuesUnderTheSameEventsBetweenAnyTwoReplicas() {
+        Shop shop = new Shop();
+        Replica asia = open(ReplicaId.of(3), new InMemoryStorage());
+        IntStream.range(0, 40).forEach(order -> shop.eu.set("orders").add("lost" + order));
+        Replica restored = shop.restoreAfter(0);
+        IntStream.range(0, 40).forEach(order -> restored.set("orders").add("new" + order));
+        Talk.among(restored, asia);
+        Talk.among(asia, shop.us);
+        assertEquals(0, asia.stats().divergences() + shop.us.stats().divergences(), "digests are equal");
+        List<Divergence> alarms = new ArrayList<>();
+        asia.onDivergence(alarms::add);
+        Talk.deliver(asia, shop.us, asia.audit().orElseThrow());
+        Talk.among(asia, shop.us, restored);
+        assertEquals("orders", alarms.get(0).differences().get(0).name());
+        for (Replica replica : List.of(asia, shop.us, restored)) {
+            assertEquals(90, replica.set("orders").size());
+            assertEquals(10, replica.counter("sold").value());
+        }
+    }
+
+    @Test
+    void audit_isSilentBetweenEqualReplicas_whateverEachHasCompactedOrDropped() {
+        for (long seed = 0; seed < Scale.of(20); seed++) {
+            Random random = new Random(seed);
+            Replica eu = Replica.builder("eu").retention(Duration.ZERO).open();
+            Replica us = Replica.builder("us").open();
+            for (int round = 0; round < 3; round++) {
+                change(eu, random, 20);
+                change(us, random, 20);
+                Talk.among(eu, us);
+            }
+            eu.compact(List.of(us.version()));
+            Talk.among(eu, us);
+            assertEquals(List.of(), Talk.replies(us, eu.audit().orElseThrow()), "seed " + seed);
+        }
+    }
+
+    @Test
+    void audit_goesThroughAllObjectsInRanges() {
+        List<Replica> twins = List.of(open(EU, new InMemoryStorage()), open(EU, new InMemoryStorage()));
+        for (Replica twin : twins) {
+            twin.set("a").addAll(IntStream.range(0, 20_000).boxed().toList());
+            twin.set("b").add(twin == twins.get(0));
+        }
+        Replica peer = open(ReplicaId.of(2), new InMemoryStorage());
+        Talk.among(twins.get(1), peer);
+        Replica eu = twins.get(0);
+        assertEquals(List.of(), Talk.replies(peer, eu.audit().orElseThrow()));
+        Talk.deliver(eu, peer, eu.audit().orElseThrow());
+        Talk.among(eu, peer);
+        assertEquals(Set.of(true, false), peer.set("b").snapshot());
+    }
+}
