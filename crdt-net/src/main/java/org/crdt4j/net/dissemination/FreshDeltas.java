@@ -2,6 +2,7 @@
 package org.crdt4j.net.dissemination;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
@@ -43,7 +44,11 @@ public final class FreshDeltas {
 
     private final Distances distances;
     private final Collection<ReplicaId> peers;
-    private final Deque<Long> times = new ArrayDeque<>();
+
+    /** The times of the latest deltas; that of delta n is at n modulo the length, which grows up to {@link #MOST}. */
+    private long[] times = new long[16];
+
+    private long deltas;
     private final Deque<Known> versions = new ArrayDeque<>();
     private final Deque<Fresh> made = new ArrayDeque<>();
 
@@ -55,17 +60,20 @@ public final class FreshDeltas {
     }
 
     void add(long now) {
-        if (times.size() >= MOST) {
-            times.remove();
+        if (deltas == times.length && times.length < MOST) {
+            times = Arrays.copyOf(times, 2 * times.length);
         }
-        times.add(now);
+        times[place(deltas++)] = now;
+    }
+
+    private int place(long delta) {
+        return (int) delta & (times.length - 1);
     }
 
     /* limited by the times that are kept */
     private int since(long time) {
         int count = 0;
-        Iterator<Long> latestFirst = times.descendingIterator();
-        while (latestFirst.hasNext() && latestFirst.next() >= time) {
+        while (count < Math.min(deltas, times.length) && times[place(deltas - 1 - count)] >= time) {
             count++;
         }
         return count;

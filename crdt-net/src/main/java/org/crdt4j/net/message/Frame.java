@@ -17,6 +17,7 @@ import org.crdt4j.net.message.LinkMessage.Ping;
 import org.crdt4j.net.message.LinkMessage.PingRequest;
 import org.crdt4j.net.message.LinkMessage.Pong;
 import org.crdt4j.net.message.LinkMessage.Prune;
+import org.crdt4j.net.message.LinkMessage.Pushes;
 import org.crdt4j.net.message.LinkMessage.Reach;
 import org.crdt4j.net.message.LinkMessage.Reject;
 import org.crdt4j.net.message.LinkMessage.Rumours;
@@ -69,6 +70,7 @@ public final class Frame {
     static final int GRAFT = 21;
     static final int PRUNE = 22;
     static final int REACH = 23;
+    static final int PUSHES = 24;
 
     /** The size of an identity: its number and its incarnation. */
     static final int REPLICA = Long.BYTES + Integer.BYTES;
@@ -91,6 +93,8 @@ public final class Frame {
         // A switch over patterns needs a language level above 17.
         if (message instanceof Data data) {
             return frame(type(data.kind()), data.body(), 0, data.body().length);
+        } else if (message instanceof Pushes pushes) {
+            return whole(PUSHES, pushes.body());
         } else if (message instanceof Hello hello) {
             return whole(HELLO, greeting(hello.version(), hello.identity(), hello.attempt()));
         } else if (message instanceof HelloAck ack) {

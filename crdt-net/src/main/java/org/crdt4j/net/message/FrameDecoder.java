@@ -20,6 +20,7 @@ import org.crdt4j.net.message.LinkMessage.Ping;
 import org.crdt4j.net.message.LinkMessage.PingRequest;
 import org.crdt4j.net.message.LinkMessage.Pong;
 import org.crdt4j.net.message.LinkMessage.Prune;
+import org.crdt4j.net.message.LinkMessage.Pushes;
 import org.crdt4j.net.message.LinkMessage.Reach;
 import org.crdt4j.net.message.LinkMessage.Reject;
 import org.crdt4j.net.reason.RejectReason;
@@ -174,6 +175,7 @@ public final class FrameDecoder {
         LinkMessage message = switch (type) {
             case Frame.FRAGMENT -> new Data(Data.Kind.FRAGMENT, body(payload, in));
             case Frame.PUSH -> new Data(Data.Kind.PUSH, body(payload, in));
+            case Frame.PUSHES -> new Pushes(body(payload, in));
             case Frame.DIGEST -> new Data(Data.Kind.DIGEST, body(payload, in));
             case Frame.PART -> new Data(Data.Kind.PART, body(payload, in));
             case Frame.END -> new Data(Data.Kind.END, body(payload, in));

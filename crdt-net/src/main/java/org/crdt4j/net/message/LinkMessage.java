@@ -81,6 +81,38 @@ public sealed interface LinkMessage {
         }
     }
 
+    /** Pushes that a {@link PushPacker} has packed, for a peer that has sent the {@link #ANNOUNCEMENT}. The array is shared, not copied. */
+    final class Pushes implements LinkMessage {
+
+        /** Announces that the sender reads packed pushes. Older nodes refuse unknown messages, but ignore a pong that they do not expect. */
+        public static final Pong ANNOUNCEMENT = new Pong(0x6372_6474_346A_0018L);
+
+        private final byte[] body;
+
+        /**
+         * Creates a message.
+         *
+         * @param body the packed pushes; not copied
+         */
+        public Pushes(byte[] body) {
+            this.body = body;
+        }
+
+        /**
+         * Returns the packed pushes, not a copy.
+         *
+         * @return the bytes
+         */
+        public byte[] body() {
+            return body;
+        }
+
+        @Override
+        public String toString() {
+            return "Pushes[" + body.length + " bytes]";
+        }
+    }
+
     /** A step of the handshake in which both sides prove that they know a secret. The array is shared, not copied. */
     final class Handshake implements LinkMessage {
 

@@ -3,9 +3,8 @@ package org.crdt4j.net.node;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Objects;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
@@ -14,6 +13,7 @@ import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.PushUnpacker;
 import org.crdt4j.net.message.RefusedException;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.AuthenticationException;
@@ -21,32 +21,30 @@ import org.crdt4j.net.transport.Credentials;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
-import org.jspecify.annotations.Nullable;
 
-/** A connection with its two threads, the reader and the writer. */
+/** A connection with its two threads: the reader, and one that runs the {@link LinkWriter}. */
 final class ConnectionThreads {
     private static final int READ_BUFFER = 16 << 10;
-    private static final int WRITE_BUFFER = 64 << 10;
+
+    /** Unpacked pushes are passed on when there are so many, which bounds their memory and the time for which the replica is locked. */
+    private static final int PUSHES_AT_ONCE = 256;
 
     private final Driver driver;
     private final Transport.Connection connection;
     private final Link link;
     private final Assembler assembler;
-    private final byte[] pending = new byte[WRITE_BUFFER];
-    private int pendingBytes;
+    private final LinkWriter writer;
 
     /* Frames of data that arrived together, and the whole messages among them: the engine and the replica each take them in one step. */
     private final List<Data> frames = new ArrayList<>();
     private final List<Data> arrived = new ArrayList<>();
-    private volatile @Nullable Thread writer;
-    private volatile boolean awake;
-    private volatile boolean closed;
 
     ConnectionThreads(Driver driver, Transport.Connection connection, Link link) {
         this.driver = driver;
         this.connection = connection;
         this.link = link;
         assembler = new Assembler(driver.config().limits().messageBytes(), driver.unfinished());
+        writer = new LinkWriter(driver, connection, link);
     }
 
     // --- the reader
@@ -137,6 +135,10 @@ final class ConnectionThreads {
                 frames.add(data);
                 continue;
             }
+            if (message instanceof LinkMessage.Pushes packed && link.established) {
+                unpack(packed);
+                continue;
+            }
             passOnFrames(); // the last message of a peer may announce that it leaves
             take(message);
             if (link.established) {
@@ -145,6 +147,14 @@ final class ConnectionThreads {
             if (driver.isEnding(link)) {
                 return;
             }
+        }
+    }
+
+    private void unpack(LinkMessage.Pushes packed) throws RefusedException {
+        frames.addAll(
+                PushUnpacker.unpack(packed, Objects.requireNonNull(link.peer).replica()));
+        if (frames.size() >= PUSHES_AT_ONCE) {
+            passOnFrames();
         }
     }
 
@@ -160,6 +170,9 @@ final class ConnectionThreads {
     }
 
     private void take(LinkMessage message) throws RefusedException {
+        if (message instanceof LinkMessage.Pong pong && pong.token() == LinkMessage.Pushes.ANNOUNCEMENT.token()) {
+            writer.startPacking();
+        }
         if (!isOfOtherCluster(message)) {
             driver.stepFor((engine, now) -> engine.received(link, message, now));
         }
@@ -214,8 +227,11 @@ final class ConnectionThreads {
     private int passToReplica(List<Data> messages) throws RefusedException {
         Data first = messages.get(0);
         try {
-            List<Reaction> reactions = driver.participant()
-                    .receiveAll(messages.stream().map(Data::body).toList());
+            List<byte[]> bodies = new ArrayList<>(messages.size());
+            for (Data message : messages) {
+                bodies.add(message.body());
+            }
+            List<Reaction> reactions = driver.participant().receiveAll(bodies);
             for (Reaction reaction : reactions) {
                 for (Refusal refusal : reaction.refusals()) {
                     driver.log().refusedData(link, refusal.object(), refusal.reason());
@@ -246,21 +262,9 @@ final class ConnectionThreads {
     // --- the writer
 
     /** Writes what the engine has for this link until the engine ends the writing or the connection ends. */
-    void write() {
-        writer = Thread.currentThread();
+    private void write() {
         try {
-            boolean more = true;
-            while (more && !closed) {
-                awake = false;
-                List<Outgoing> batch = driver.stepFor((engine, now) -> poll(engine));
-                for (Outgoing next : batch) {
-                    more = write(next);
-                }
-                if (batch.isEmpty()) {
-                    flush();
-                    rest();
-                }
-            }
+            writer.run();
         } catch (IOException e) {
             driver.log().broken(link, e);
             close();
@@ -270,124 +274,11 @@ final class ConnectionThreads {
         }
     }
 
-    /* As many pushes as fit into the buffer. Any other item ends the batch, since the engine has to know its outcome first. */
-    private List<Outgoing> poll(Engine engine) {
-        List<Outgoing> batch = new ArrayList<>();
-        int bytes = pendingBytes;
-        for (Outgoing next = engine.poll(link); next != null; next = engine.poll(link)) {
-            batch.add(next);
-            if (!(next instanceof Outgoing.Ready ready && ready.message() instanceof Data push)) {
-                break;
-            }
-            bytes += Frame.HEADER + push.body().length;
-            if (bytes >= WRITE_BUFFER) {
-                break;
-            }
-        }
-        return batch;
-    }
-
-    private void rest() {
-        // The permit of park alone is not enough, because waiting for a lock may consume it.
-        while (!awake && !closed) {
-            LockSupport.park(this);
-        }
-    }
-
-    private boolean write(Outgoing next) throws IOException {
-        try {
-            return writeNow(next);
-        } catch (IllegalStateException e) {
-            if (driver.participant().failure().isEmpty()) {
-                throw e;
-            }
-            return true; // the replica has nothing more to send, but the node can still send its farewell
-        }
-    }
-
-    private boolean writeNow(Outgoing next) throws IOException {
-        if (next instanceof Outgoing.Ready ready) {
-            LinkMessage message = ready.message();
-            if (message instanceof Data data) {
-                append(data.kind(), data.body());
-            } else {
-                append(Frame.encode(message));
-            }
-        } else if (next instanceof Outgoing.Digest) {
-            append(Data.Kind.DIGEST, driver.participant().digest());
-        } else if (next instanceof Outgoing.Part part) {
-            writePart(part.parts());
-        } else {
-            flush();
-            connection.finish();
-            return false;
-        }
-        return true;
-    }
-
-    private void writePart(Iterator<byte[]> parts) throws IOException {
-        byte[] body;
-        try {
-            body = parts.next();
-        } catch (CrdtException e) {
-            // Data that cannot be encoded, such as an object beyond the limits, must not block the rest.
-            driver.log().defect("making an answer for " + link, e);
-            driver.step((engine, now) -> engine.count(RejectReason.INTERNAL, link.remote));
-            return;
-        }
-        boolean more = parts.hasNext();
-        append(more ? Data.Kind.PART : Data.Kind.END, body);
-        if (more) {
-            driver.step((engine, now) -> engine.resume(link, parts));
-        }
-    }
-
-    private void append(Data.Kind kind, byte[] body) throws IOException {
-        if (body.length > driver.config().limits().messageBytes()) {
-            // The peer would refuse it and close the link, again and again.
-            driver.log().refused(link, RejectReason.TOO_LARGE, body.length + " bytes from the own replica");
-            driver.step((engine, now) -> engine.count(RejectReason.TOO_LARGE, link.remote));
-            return;
-        }
-        driver.counters().sent(kind);
-        Frame.encode(kind, body, this::append);
-    }
-
-    /* Writes only whole frames at a time, so that a test network loses whole messages, never parts of one. */
-    private void append(byte[] frame) throws IOException {
-        if (pendingBytes + frame.length > WRITE_BUFFER) {
-            flush();
-        }
-        if (frame.length > WRITE_BUFFER) {
-            send(frame, frame.length);
-        } else {
-            System.arraycopy(frame, 0, pending, pendingBytes, frame.length);
-            pendingBytes += frame.length;
-        }
-    }
-
-    private void flush() throws IOException {
-        if (pendingBytes > 0) {
-            send(pending, pendingBytes);
-            pendingBytes = 0;
-        }
-    }
-
-    private void send(byte[] bytes, int length) throws IOException {
-        link.writingSince = driver.now();
-        driver.counters().bytesOut.add(length); // before the peer can have received them
-        connection.write(bytes, 0, length);
-        link.writingSince = Long.MAX_VALUE;
-    }
-
     // --- both
 
     /** Notifies the writer that there may be something to write. */
     void wake() {
-        if (!awake) {
-            awake = true;
-            LockSupport.unpark(writer);
-        }
+        writer.wake();
     }
 
     /** Closes the connection and reports that it is closed. */
@@ -397,12 +288,11 @@ final class ConnectionThreads {
     }
 
     void close() {
-        closed = true;
+        writer.stop();
         try {
             connection.close();
         } catch (IOException e) {
             driver.log().broken(link, e);
         }
-        LockSupport.unpark(writer);
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.Budget;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
@@ -49,7 +50,7 @@ final class Driver {
     private final Condition timerMoved = lock.newCondition();
     private final Condition changed = lock.newCondition();
     private final Engine engine;
-    private final byte[] introduction;
+    private final Identity identity;
     private Transport.@Nullable Endpoint endpoint;
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile boolean leaving;
@@ -65,8 +66,7 @@ final class Driver {
         this.listeners = List.copyOf(listeners);
         listenerThread = new ListenerThread(setup.threads());
         long nonce = setup.random().nextLong();
-        Identity identity = new Identity(setup.config().cluster(), self.id(), self.name(), nonce);
-        introduction = Frame.introduction(identity);
+        identity = new Identity(setup.config().cluster(), self.id(), self.name(), nonce);
         engine = new Engine(identity, setup.config(), setup.random(), counters, 0);
     }
 
@@ -440,7 +440,12 @@ final class Driver {
     }
 
     byte[] introduction() {
-        return introduction.clone();
+        return Frame.introduction(identity);
+    }
+
+    /** Returns the replica that this node names in its greetings. */
+    ReplicaId self() {
+        return identity.replica();
     }
 
     NodeConfig config() {

@@ -72,6 +72,7 @@ public final class FrameTarget {
                 new LinkMessage.Rumours(LinkMessage.Rumours.Purpose.TABLE, 1, List.of(rumour, doubt)),
                 new LinkMessage.Have(List.of(1L, 2L)),
                 new LinkMessage.Handshake(LinkMessage.Handshake.Step.PROOF, new byte[64]),
+                new LinkMessage.Pushes(new byte[20]),
                 new LinkMessage.Data(LinkMessage.Data.Kind.PUSH, new byte[20]));
         List<byte[]> seeds = new ArrayList<>();
         for (LinkMessage message : messages) {

@@ -29,12 +29,14 @@ final class FuzzTest {
     /** The decoders. */
     enum Target {
         FRAMES,
+        PUSHES,
         REPLICAS,
         VALUES;
 
         private Class<?> code() {
             return switch (this) {
                 case FRAMES -> FrameTarget.class;
+                case PUSHES -> PushTarget.class;
                 case REPLICAS -> ReplicaTarget.class;
                 case VALUES -> ValueTarget.class;
             };
@@ -43,6 +45,7 @@ final class FuzzTest {
         private void run(byte[] input) {
             switch (this) {
                 case FRAMES -> FrameTarget.fuzzerTestOneInput(input);
+                case PUSHES -> PushTarget.fuzzerTestOneInput(input);
                 case REPLICAS -> ReplicaTarget.fuzzerTestOneInput(input);
                 case VALUES -> ValueTarget.fuzzerTestOneInput(input);
             }
@@ -51,6 +54,7 @@ final class FuzzTest {
         private List<byte[]> seeds() {
             return switch (this) {
                 case FRAMES -> FrameTarget.seeds();
+                case PUSHES -> PushTarget.seeds();
                 case REPLICAS -> ReplicaTarget.seeds();
                 case VALUES -> ValueTarget.seeds();
             };

@@ -70,10 +70,10 @@ final class RawPeer implements AutoCloseable {
         connection.finish();
     }
 
-    /** Returns the next message other than rumours; fails at the end of the connection. */
+    /** Returns the next message other than rumours and the announcement of packed pushes; fails at the end of the connection. */
     LinkMessage receive() throws IOException, RefusedException {
         LinkMessage message = receiveOrEnd();
-        while (message instanceof LinkMessage.Rumours) {
+        while (message instanceof LinkMessage.Rumours || LinkMessage.Pushes.ANNOUNCEMENT.equals(message)) {
             message = receiveOrEnd();
         }
         assertNotNull(message, "the node has closed the connection");

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.net.message.Frame;
+import org.crdt4j.net.message.LinkMessage;
+import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.net.transport.Transport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes what the engine has for one link, on a thread of its own. A single message is written at once. While pushes come faster than they
+ * are written, the thread pauses after each write and is not woken, so that many pushes share one system call and one frame.
+ */
+final class LinkWriter {
+    /** So many pushes are a burst, unless the writer has rested between them for {@link #GAP_NANOS}. */
+    private static final int BURST = 4;
+
+    /** Shorter than a round trip, so that a change that answers a peer's change is not delayed. */
+    private static final long GAP_NANOS = 25_000;
+
+    private static final long PAUSE_NANOS = 200_000;
+
+    private final Driver driver;
+    private final Transport.Connection connection;
+    private final Link link;
+    private final FrameBuffer frames;
+    private final List<Outgoing> batch = new ArrayList<>();
+    private int pushes;
+    private boolean announced;
+    private boolean finished;
+    private volatile @Nullable Thread thread;
+    private volatile boolean packing;
+    private volatile boolean awake;
+    private volatile boolean stopped;
+
+    LinkWriter(Driver driver, Transport.Connection connection, Link link) {
+        this.driver = driver;
+        this.connection = connection;
+        this.link = link;
+        frames = new FrameBuffer(driver.self(), this::send);
+    }
+
+    /** Writes until the engine ends the writing or the writer is stopped. */
+    void run() throws IOException {
+        thread = Thread.currentThread();
+        boolean inBurst = false;
+        while (!finished && !stopped) {
+            awake = inBurst;
+            writeWaiting();
+            if (pushes >= BURST) {
+                inBurst = true;
+                awake = true;
+                pushes = 0;
+                LockSupport.parkNanos(this, PAUSE_NANOS);
+            } else if (inBurst) {
+                // Calls of wake() were ignored, so the engine must be polled once more.
+                inBurst = false;
+            } else {
+                rest();
+            }
+        }
+    }
+
+    private void writeWaiting() throws IOException {
+        boolean more = true;
+        while (more && !finished && !stopped) {
+            more = driver.stepFor((engine, now) -> poll(engine));
+            for (Outgoing next : batch) {
+                write(next);
+            }
+            batch.clear();
+        }
+        frames.flush();
+    }
+
+    /*
+     * Takes as many pushes as fit into the buffer. Any other item ends the batch, since the engine has to know its outcome first. Returns
+     * whether more may be waiting.
+     */
+    private boolean poll(Engine engine) {
+        if (!announced && link.phase == Link.Phase.OPEN && link.control.isEmpty()) { // the greeting has been taken
+            announced = true;
+            batch.add(new Outgoing.Ready(LinkMessage.Pushes.ANNOUNCEMENT));
+        }
+        int bytes = 0;
+        for (Outgoing next = engine.poll(link); next != null; next = engine.poll(link)) {
+            batch.add(next);
+            if (!(next instanceof Outgoing.Ready ready && ready.message() instanceof Data push)) {
+                return true;
+            }
+            bytes += Frame.HEADER + push.body().length;
+            if (bytes >= FrameBuffer.CAPACITY) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void rest() {
+        long since = driver.now();
+        // The permit of park alone is not enough, because waiting for a lock may consume it.
+        while (!awake && !finished && !stopped) {
+            LockSupport.park(this);
+        }
+        if (driver.now() - since >= GAP_NANOS) {
+            pushes = 0;
+        }
+    }
+
+    private void write(Outgoing next) throws IOException {
+        try {
+            writeNow(next);
+        } catch (IllegalStateException e) {
+            // A failed replica has nothing more to send, but the node can still send its farewell.
+            if (driver.participant().failure().isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    private void writeNow(Outgoing next) throws IOException {
+        if (next instanceof Outgoing.Ready ready) {
+            LinkMessage message = ready.message();
+            if (message instanceof Data data) {
+                append(data.kind(), data.body());
+            } else {
+                frames.add(message);
+            }
+        } else if (next instanceof Outgoing.Digest) {
+            append(Data.Kind.DIGEST, driver.participant().digest());
+        } else if (next instanceof Outgoing.Part part) {
+            writePart(part.parts());
+        } else {
+            frames.flush();
+            connection.finish();
+            finished = true;
+        }
+    }
+
+    private void writePart(Iterator<byte[]> parts) throws IOException {
+        byte[] body;
+        try {
+            body = parts.next();
+        } catch (CrdtException e) {
+            // Data that cannot be encoded, such as an object beyond the limits, must not block the rest.
+            driver.log().defect("making an answer for " + link, e);
+            driver.step((engine, now) -> engine.count(RejectReason.INTERNAL, link.remote));
+            return;
+        }
+        boolean more = parts.hasNext();
+        append(more ? Data.Kind.PART : Data.Kind.END, body);
+        if (more) {
+            driver.step((engine, now) -> engine.resume(link, parts));
+        }
+    }
+
+    private void append(Data.Kind kind, byte[] body) throws IOException {
+        if (body.length > driver.config().limits().messageBytes()) {
+            // The peer would refuse it and close the link, again and again.
+            driver.log().refused(link, RejectReason.TOO_LARGE, body.length + " bytes from the own replica");
+            driver.step((engine, now) -> engine.count(RejectReason.TOO_LARGE, link.remote));
+            return;
+        }
+        driver.counters().sent(kind);
+        if (kind == Data.Kind.PUSH) {
+            pushes++;
+        }
+        if (kind == Data.Kind.PUSH && packing) {
+            frames.pack(body);
+        } else {
+            frames.add(kind, body);
+        }
+    }
+
+    private void send(byte[] bytes, int length) throws IOException {
+        link.writingSince = driver.now();
+        driver.counters().bytesOut.add(length); // before the peer can have received them
+        connection.write(bytes, 0, length);
+        link.writingSince = Long.MAX_VALUE;
+    }
+
+    // --- for other threads
+
+    /** Packs pushes from now on, because the peer has announced that it reads them. */
+    void startPacking() {
+        packing = true;
+    }
+
+    /** Notifies the writer that there may be something to write. */
+    void wake() {
+        if (!awake) {
+            awake = true;
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /** Ends {@link #run}, once a write in progress has ended. */
+    void stop() {
+        stopped = true;
+        LockSupport.unpark(thread);
+    }
+}
