@@ -35,7 +35,7 @@ record Probe(String title, String main, List<String> arguments, double seconds) 
     static final Probe TEXTS = new Probe("bytes and heap of a text", TextSizes.class.getName(), List.of(), 15);
 
     /** W11. */
-    static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 75);
+    static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
 

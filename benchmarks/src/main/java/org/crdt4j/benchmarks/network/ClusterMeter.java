@@ -12,17 +12,18 @@ import org.jspecify.annotations.Nullable;
 /** Measures the traffic of an idle cluster, the time until a change has reached all nodes, and the bytes sent for it. */
 final class ClusterMeter {
 
-    private static final int CHANGES_A_SECOND = 50;
+    private static final long BETWEEN_CHANGES_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long PATIENCE_SECONDS = 30;
 
     /**
      * The extent of the measurement.
      *
-     * @param changes the number of measured changes, after as many unmeasured ones
+     * @param warmUp the number of changes that are made first, without pauses, so that the JVM compiles the code
+     * @param changes the number of measured changes, after a fifth as many at the same rate
      * @param quietSeconds the time until the cluster counts as idle
      * @param idleSeconds the time for which idle traffic is measured
      */
-    record Extent(int changes, int quietSeconds, int idleSeconds) {}
+    record Extent(int warmUp, int changes, int quietSeconds, int idleSeconds) {}
 
     /** A change in transit, and the nodes that have received it. */
     private static final class Change {
@@ -83,11 +84,12 @@ final class ClusterMeter {
             }
         };
         try (Cluster cluster = maker.start(nodes, hear)) {
-            change(cluster, extent.changes());
+            change(cluster, extent.warmUp(), 0);
+            change(cluster, extent.changes() / 5, BETWEEN_CHANGES_NANOS);
             times.reset();
             long before = cluster.bytesSent();
             long start = System.nanoTime();
-            change(cluster, extent.changes());
+            change(cluster, extent.changes(), BETWEEN_CHANGES_NANOS);
             double spent = cluster.bytesSent() - before;
             double seconds = (System.nanoTime() - start) / 1e9;
             Clock.awaitTime(System.nanoTime() + TimeUnit.SECONDS.toNanos(extent.quietSeconds()));
@@ -100,10 +102,10 @@ final class ClusterMeter {
     }
 
     /** Makes changes at a fixed rate, at each node in turn; a delay also counts for the changes after it. */
-    private void change(Cluster cluster, int changes) throws IOException {
+    private void change(Cluster cluster, int changes, long betweenNanos) throws IOException {
         long start = System.nanoTime();
         for (int i = 0; i < changes; i++) {
-            long due = start + i * TimeUnit.SECONDS.toNanos(1) / CHANGES_A_SECOND;
+            long due = start + i * betweenNanos;
             Change change = new Change(nodes, i % nodes);
             Clock.awaitTime(due);
             current.set(change);

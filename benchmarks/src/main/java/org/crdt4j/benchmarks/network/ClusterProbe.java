@@ -13,7 +13,7 @@ import org.crdt4j.benchmarks.report.Results;
 public final class ClusterProbe {
 
     private static final int[] NODES = {3, 8};
-    private static final ClusterMeter.Extent EXTENT = new ClusterMeter.Extent(500, 15, 20);
+    private static final ClusterMeter.Extent EXTENT = new ClusterMeter.Extent(20_000, 500, 15, 20);
 
     private ClusterProbe() {}
 

@@ -15,7 +15,7 @@ import org.crdt4j.benchmarks.report.Results;
 public final class PairProbe {
 
     private static final int ROUNDS = 3;
-    private static final int UPDATES = 100_000;
+    private static final int UPDATES = 1_000_000;
     private static final int UPDATES_A_SECOND = 1_000;
     private static final int SECONDS = 5;
 

@@ -36,7 +36,7 @@ class NetworkTest {
     @Test
     void clusters_areMeasuredBesideThoseOfJGroups() throws IOException {
         JsonArray entries = new JsonArray();
-        ClusterProbe.measure(entries, 3, new ClusterMeter.Extent(20, 0, 1));
+        ClusterProbe.measure(entries, 3, new ClusterMeter.Extent(5, 20, 0, 1));
         for (Measure measure : List.of(Measure.CLUSTER_MEDIAN, Measure.CLUSTER_P99)) {
             assertEquals(List.of("OURS", "JGROUPS"), contenders(entries, measure), measure::name);
         }
