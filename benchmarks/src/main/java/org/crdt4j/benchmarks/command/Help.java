@@ -28,7 +28,7 @@ final class Help {
                            stored only if --out is given
 
         Options
-          --only NAME      one workload (W3, W3m, W6, W9, tree, text) or section (workloads, elements, replicas, worst, ...)
+          --only NAMES     workloads (W3, W3m, W6, W9, tree, text) or sections (workloads, elements, worst, ...), separated by commas
           --jdk DIR        the JDK to measure; default: the one that runs this command
           --machine TEXT   description of the machine in the results; default: cores, memory, system
           --out DIR        where to write; default: benchmarks/results

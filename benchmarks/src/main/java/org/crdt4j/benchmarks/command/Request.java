@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param task what to do
  * @param mode how thoroughly
- * @param only the only workload or section to measure
+ * @param only the only workloads or sections to measure, separated by commas
  * @param jdk the JDK to measure
  * @param machine the description of the machine
  * @param out the directory for the results
@@ -131,15 +131,21 @@ record Request(
         if (jdk.isPresent() && !Files.isExecutable(jdk.get().resolve("bin").resolve("java"))) {
             throw BenchException.usage("--jdk: there is no bin/java in " + jdk.get());
         }
-        if (only.isPresent() && !selectable().contains(only.get().toLowerCase(Locale.ROOT))) {
-            throw BenchException.usage("--only: there is no " + only.get() + "; there are "
-                    + selectable().stream().collect(Collectors.joining(", ")));
+        for (String name : selected()) {
+            if (!selectable().contains(name.toLowerCase(Locale.ROOT))) {
+                throw BenchException.usage(
+                        "--only: there is no " + name + "; there are " + String.join(", ", selectable()));
+            }
         }
         if ((task == Task.CHECK || task == Task.NETWORK) && mode != Mode.FULL) {
             throw BenchException.usage(
                     (task == Task.CHECK ? "--check" : "--network") + " cannot be combined with --quick or --smoke");
         }
         return this;
+    }
+
+    private List<String> selected() {
+        return only.map(names -> List.of(names.split(",", -1))).orElse(List.of());
     }
 
     /** Returns the values that {@code --only} accepts for this task, in lower case. */
@@ -155,8 +161,10 @@ record Request(
     /** Returns whether a measure was requested. */
     boolean wants(Measure measure) {
         return measure.section().kind() == task.kind()
-                && only.map(name -> name.equalsIgnoreCase(measure.workload())
-                                || name.equalsIgnoreCase(measure.section().name()))
-                        .orElse(true);
+                && (only.isEmpty()
+                        || selected().stream()
+                                .anyMatch(name -> name.equalsIgnoreCase(measure.workload())
+                                        || name.equalsIgnoreCase(
+                                                measure.section().name())));
     }
 }

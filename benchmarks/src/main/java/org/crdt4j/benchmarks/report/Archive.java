@@ -72,7 +72,23 @@ public final class Archive {
                 .toList();
     }
 
+    /** Returns the runs of single workloads that were made after a complete run, on the same JDK release, the oldest first. */
+    List<Run> partsAfter(Run whole) {
+        List<Run> parts = new ArrayList<>();
+        for (Run run : runs.subList(0, runs.indexOf(whole))) {
+            boolean isAlike = run.kind() == whole.kind() && run.jdkRelease().equals(whole.jdkRelease());
+            if (isAlike && isMeasured(run) && !run.only().isEmpty()) {
+                parts.add(0, run);
+            }
+        }
+        return parts;
+    }
+
     private static boolean isWhole(Run run) {
-        return run.only().isEmpty() && (run.mode().equals("quick") || run.mode().equals("full"));
+        return run.only().isEmpty() && isMeasured(run);
+    }
+
+    private static boolean isMeasured(Run run) {
+        return run.mode().equals("quick") || run.mode().equals("full");
     }
 }

@@ -29,12 +29,24 @@ public enum Measure {
     COUNTER_OPERATION(
             WORKLOADS, "W1", "counter: one increment as an operation", "W1CounterIncrement.incrementByOperation"),
     COUNTER_JOIN(WORKLOADS, "W2", "counter: join of states of N replicas", "W2CounterJoin.join", Target.timesFloor(2)),
-    SET_BUILD(WORKLOADS, "W3", "set: N adds from empty", "W3SetAdd.build", Target.timesFloor(1.3)),
-    SET_ADD(WORKLOADS, "W3m", "set: one add at N", "W3SetAdd.addAtSize", Target.timesFloor(1.3)),
-    SET_JOIN(WORKLOADS, "W4", "set: join of full states", "W4SetJoin.join", Target.timesFloor(0.5, 100_000)),
+    SET_BUILD(
+            WORKLOADS,
+            "W3",
+            "set: N adds from empty",
+            "W3SetAdd.build",
+            Target.timesFloor(1.5),
+            Target.timesFloor(1.3)),
+    SET_ADD(
+            WORKLOADS,
+            "W3m",
+            "set: one add at N",
+            "W3SetAdd.addAtSize",
+            Target.timesFloor(1.5),
+            Target.timesFloor(1.3)),
+    SET_JOIN(WORKLOADS, "W4", "set: join of full states", "W4SetJoin.join", Target.NONE, Target.timesFloor(0.5)),
     SET_DELTA(WORKLOADS, "W5", "set: one delta at N", "W5SetDelta.apply", Target.timesFloor(1.5)),
-    MAP_BUILD(WORKLOADS, "W6", "map: N puts from empty", "W6Map.build", Target.timesFloor(1.5)),
-    MAP_PUT(WORKLOADS, "W6", "map: one put at N", "W6Map.putAtSize", Target.timesFloor(1.5)),
+    MAP_BUILD(WORKLOADS, "W6", "map: N puts from empty", "W6Map.build", Target.timesFloor(3), Target.timesFloor(1.5)),
+    MAP_PUT(WORKLOADS, "W6", "map: one put at N", "W6Map.putAtSize", Target.timesFloor(3), Target.timesFloor(1.5)),
     MAP_JOIN(WORKLOADS, "W6", "map: join of full states", "W6Map.join", Target.timesFloor(0.5)),
     MAP_DELTA(WORKLOADS, "W6", "map: one delta at N", "W6Map.apply", Target.timesFloor(1.5)),
     WIRE_ENCODE(WORKLOADS, "W7", "set to bytes", "W7Wire.encode", Target.timesFloor(1.5)),
@@ -180,10 +192,14 @@ public enum Measure {
     SIMULATED_LOAD(SIMULATED, "cluster", "bytes a node and second, 10 changes a second", "simulated-load"),
     SIMULATED_BYTES(SIMULATED, "cluster", "bytes a change and receiver", "simulated-bytes");
 
+    /* the greatest size that fits into the fastest caches */
+    private static final int SMALL = 1_000;
+
     private final Section section;
     private final String workload;
     private final String title;
     private final String key;
+    private final Target smallTarget;
     private final Target target;
 
     Measure(Section section, String workload, String title, String key) {
@@ -191,10 +207,15 @@ public enum Measure {
     }
 
     Measure(Section section, String workload, String title, String key, Target target) {
+        this(section, workload, title, key, target, target);
+    }
+
+    Measure(Section section, String workload, String title, String key, Target smallTarget, Target target) {
         this.section = section;
         this.workload = workload;
         this.title = title;
         this.key = key;
+        this.smallTarget = smallTarget;
         this.target = target;
     }
 
@@ -218,9 +239,9 @@ public enum Measure {
         return key;
     }
 
-    /** Returns the target. */
-    Target target() {
-        return target;
+    /** Returns the target at a size. */
+    Target target(int size) {
+        return size <= SMALL ? smallTarget : target;
     }
 
     /** Returns whether it is a benchmark; otherwise a probe measures it. */

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,10 +51,12 @@ final class PerformancePage {
             return links(Section.valueOf(place.substring(LINK.length()).toUpperCase(Locale.ROOT)));
         }
         return switch (place) {
-            case "workloads" ->
-                newest(Section.WORKLOADS).map(PerformancePage::workloads).orElse(NOT_YET);
+            case "workloads" -> newest(Section.WORKLOADS).map(this::workloads).orElse(NOT_YET);
             case "behind" ->
-                newest(Section.WORKLOADS).map(PerformancePage::behind).orElse(NOT_YET);
+                newest(Section.WORKLOADS)
+                        .map(this::updated)
+                        .map(PerformancePage::behind)
+                        .orElse(NOT_YET);
             case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
             case "objects" -> figures(Section.OBJECTS);
             case "updates" -> figures(Section.UPDATES);
@@ -75,9 +79,29 @@ final class PerformancePage {
         return links.isEmpty() ? "not measured yet" : String.join(" and ", links);
     }
 
-    private static String workloads(Run run) {
-        return new Table(RunPages.workloads(run)).summary().markdown() + "\n" + source(run)
-                + (run.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(run.failed()));
+    private String workloads(Run whole) {
+        Run run = updated(whole);
+        StringBuilder text =
+                new StringBuilder(new Table(RunPages.workloads(run)).summary().markdown());
+        text.append('\n').append(source(whole));
+        for (Run part : archive.partsAfter(whole)) {
+            Set<String> workloads = new TreeSet<>();
+            part.results()
+                    .figures()
+                    .forEach(figure -> workloads.add(figure.measure().workload()));
+            text.append("\nRows ").append(String.join(", ", workloads)).append(" are from a later run. ");
+            text.append(source(part));
+        }
+        return text + (run.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(run.failed()));
+    }
+
+    /** Returns a complete run with the rows that were measured again later. */
+    private Run updated(Run whole) {
+        Run run = whole;
+        for (Run part : archive.partsAfter(whole)) {
+            run = run.updatedBy(part);
+        }
+        return run;
     }
 
     /** Formats machine, JDK and commit, with a link to the settings and all figures. */

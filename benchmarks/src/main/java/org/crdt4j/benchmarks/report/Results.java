@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,23 @@ public final class Results {
     /** Returns the entries. */
     public JsonArray entries() {
         return entries;
+    }
+
+    /** Returns these results with those of a later run. All figures of one measure come from the same run, so their ratios hold. */
+    Results updatedBy(Results later) {
+        Set<Measure> replaced = new HashSet<>();
+        later.figures.forEach(figure -> replaced.add(figure.measure()));
+        JsonArray updated = new JsonArray();
+        for (JsonElement entry : entries) {
+            JsonObject object = entry.getAsJsonObject();
+            String name = object.get(object.has("benchmark") ? "benchmark" : "measure")
+                    .getAsString();
+            if (!replaced.contains(measure(name))) {
+                updated.add(entry);
+            }
+        }
+        updated.addAll(later.entries);
+        return new Results(updated);
     }
 
     /** Creates an entry with an exact number of bytes, in the format that this class reads. */

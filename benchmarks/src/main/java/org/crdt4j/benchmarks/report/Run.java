@@ -42,6 +42,13 @@ public record Run(
         return date() + "-" + commit + kind.suffix() + onlySuffix + jdkSuffix;
     }
 
+    /** Returns this run with the figures of a later one in place of its own. */
+    Run updatedBy(Run later) {
+        List<String> all = new ArrayList<>(failed);
+        all.addAll(later.failed);
+        return new Run(kind, mode, only, commit, finished, machine, jdk, all, results.updatedBy(later.results));
+    }
+
     /** Returns the day. */
     public String date() {
         return finished.substring(0, 10);

@@ -94,7 +94,7 @@ final class Table {
         List<String> lines = new ArrayList<>();
         for (Row row : comparison.rows()) {
             List<String> complaints = new ArrayList<>();
-            if (row.measure().target().missed(row).orElse(false)) {
+            if (row.measure().target(row.size()).missed(row).orElse(false)) {
                 complaints.add(missed(row));
             }
             comparison.peers().stream()
@@ -111,7 +111,7 @@ final class Table {
     }
 
     private static String missed(Row row) {
-        Target target = row.measure().target();
+        Target target = row.measure().target(row.size());
         Figure ours = row.figure(Comparison.OURS).orElseThrow();
         String reached = target.kind() == Target.Kind.TIMES_FLOOR
                 ? ratio(row.ratio(Comparison.OURS, Comparison.FLOOR)) + " of the floor"
@@ -133,9 +133,9 @@ final class Table {
     }
 
     private static String target(Row row) {
-        Target target = row.measure().target();
+        Target target = row.measure().target(row.size());
         Optional<Figure> ours = row.figure(Comparison.OURS);
-        if (ours.isEmpty() || !target.holdsAt(row.size())) {
+        if (ours.isEmpty() || target.kind() == Target.Kind.NONE) {
             return "";
         }
         String text = target.text(ours.get().unit());

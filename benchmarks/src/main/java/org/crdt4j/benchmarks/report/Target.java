@@ -8,12 +8,11 @@ import java.util.Optional;
  *
  * @param kind the unit of the limit
  * @param limit the limit, inclusive
- * @param from the smallest size for which the target holds
  */
-public record Target(Kind kind, double limit, int from) {
+public record Target(Kind kind, double limit) {
 
     /** No target. */
-    public static final Target NONE = new Target(Kind.NONE, Double.POSITIVE_INFINITY, Integer.MAX_VALUE);
+    public static final Target NONE = new Target(Kind.NONE, Double.POSITIVE_INFINITY);
 
     /** The units of limits. */
     public enum Kind {
@@ -25,29 +24,19 @@ public record Target(Kind kind, double limit, int from) {
         ABSOLUTE
     }
 
-    /** Creates a target relative to the floor for all sizes. */
+    /** Creates a target relative to the floor. */
     static Target timesFloor(double limit) {
-        return timesFloor(limit, 0);
-    }
-
-    /** Creates a target relative to the floor from a size on. */
-    static Target timesFloor(double limit, int from) {
-        return new Target(Kind.TIMES_FLOOR, limit, from);
+        return new Target(Kind.TIMES_FLOOR, limit);
     }
 
     /** Creates a target in nanoseconds or bytes. */
     static Target absolute(double limit) {
-        return new Target(Kind.ABSOLUTE, limit, 0);
-    }
-
-    /** Returns whether there is a target for this size. */
-    boolean holdsAt(int size) {
-        return kind != Kind.NONE && size >= from;
+        return new Target(Kind.ABSOLUTE, limit);
     }
 
     /** Returns whether a row misses the target; empty without a target, or if a figure is missing. */
     Optional<Boolean> missed(Comparison.Row row) {
-        if (!holdsAt(row.size())) {
+        if (kind == Kind.NONE) {
             return Optional.empty();
         }
         Optional<Double> reached = kind == Kind.TIMES_FLOOR

@@ -45,6 +45,14 @@ class RequestTest {
     }
 
     @Test
+    void only_takesSeveralWorkloads() throws BenchException {
+        Request request = parse("--only", "W3m,w5");
+        assertTrue(request.wants(Measure.SET_ADD) && request.wants(Measure.SET_DELTA));
+        assertFalse(request.wants(Measure.SET_BUILD));
+        assertTrue(complaint("--only", "W3,W33").contains("there is no W33; there are "));
+    }
+
+    @Test
     void only_takesSectionsToo() throws BenchException {
         Request request = parse("--curves", "--only", "Replicas");
         assertTrue(request.wants(Measure.REPLICAS_ENCODE));

@@ -78,6 +78,26 @@ class DocsTest {
                 PerformancePage.render("{{link workloads}}", archive));
     }
 
+    @Test
+    void page_takesTheRowsOfALaterRunOfSingleWorkloads() {
+        Run whole = ReportTest.run(ReportTest.RAW);
+        Run faster = ReportTest.run("""
+                [{"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
+                  "params": {"contender": "OURS", "size": "100000"}, "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[777.0]]}}]
+                """);
+        Run earlier = at(faster, "2026-01-01T00:00Z", "quick", "w4");
+        Run later = at(faster, "2026-01-03T00:00Z", "quick", "w4");
+
+        String page = PerformancePage.render("{{workloads}}{{behind}}", new Archive(List.of(whole, later)));
+
+        assertTrue(page.contains("| 777 ns"), page);
+        assertTrue(page.contains("389,000 B"), page);
+        assertTrue(page.contains("Rows W4 are from a later run."), page);
+        assertFalse(page.contains("Atomix"), page);
+        assertFalse(PerformancePage.render("{{workloads}}", new Archive(List.of(whole, earlier)))
+                .contains("777 ns"));
+    }
+
     private static Run at(Run run, String finished, String mode, String only) {
         return new Run(
                 run.kind(), mode, only, run.commit(), finished, run.machine(), run.jdk(), List.of(), run.results());
