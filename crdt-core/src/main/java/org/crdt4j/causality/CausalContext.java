@@ -118,6 +118,20 @@ public final class CausalContext implements DotCover {
     }
 
     /**
+     * Returns the context of a delta whose event supersedes a store.
+     *
+     * @param observed the store
+     * @param dot the event
+     * @return the dots of both
+     */
+    public static CausalContext superseding(DotStore<?> observed, Dot dot) {
+        MutableCausalContext context = new MutableCausalContext();
+        observed.forEachDot(context::add);
+        context.add(dot.replica(), dot.counter());
+        return context.snapshot();
+    }
+
+    /**
      * Returns the context of a delta that was created without one: the dots in it and, if it is a single {@linkplain TimedWrites#write
      * write} that replaces another, the dot of the replaced write.
      *

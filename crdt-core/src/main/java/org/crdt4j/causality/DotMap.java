@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
-import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -206,7 +202,7 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @return a read-only live view; its iterators fail if keys are added or removed
      */
     public final Set<Map.Entry<K, S>> entries() {
-        return Collections.unmodifiableSet(new Rows<Map.Entry<K, S>>(row -> Map.entry(key(row), store(row))) {
+        return Collections.unmodifiableSet(new RowView<Map.Entry<K, S>>(this, row -> Map.entry(key(row), store(row))) {
             @Override
             public boolean contains(Object object) {
                 return object instanceof Map.Entry<?, ?> entry && Objects.equals(get(entry.getKey()), entry.getValue());
@@ -235,51 +231,12 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @return a read-only live view; its iterators fail if keys are added or removed
      */
     public final Set<K> keys() {
-        return Collections.unmodifiableSet(new Rows<K>(this::key) {
+        return Collections.unmodifiableSet(new RowView<K>(this, this::key) {
             @Override
             public boolean contains(Object key) {
                 return containsKey(key);
             }
         });
-    }
-
-    /** A live view of the rows. */
-    private abstract class Rows<T> extends AbstractSet<T> {
-
-        private final IntFunction<T> cell;
-
-        Rows(IntFunction<T> cell) {
-            this.cell = cell;
-        }
-
-        @Override
-        public int size() {
-            return DotMap.this.size();
-        }
-
-        @Override
-        public Iterator<T> iterator() {
-            int edits = edits();
-            return new Iterator<>() {
-                private int row;
-
-                @Override
-                public boolean hasNext() {
-                    return row < size();
-                }
-
-                @Override
-                public T next() {
-                    if (edits != edits()) {
-                        throw new ConcurrentModificationException();
-                    }
-                    if (row >= size()) {
-                        throw new NoSuchElementException();
-                    }
-                    return cell.apply(row++);
-                }
-            };
-        }
     }
 
     /**
@@ -426,18 +383,18 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         forEach((key, mine) -> {
             S theirs = other.get(key);
             long before = events.count();
-            S said = mine.united(theirs == null ? mine.bottom() : theirs, events);
+            S united = mine.united(theirs == null ? mine.bottom() : theirs, events);
             if (events.count() > before) {
                 keys.add(key);
-                stores.add(said);
+                stores.add(united);
             }
         });
         other.forEach((key, theirs) -> {
             long before = events.count();
-            S said = containsKey(key) ? theirs.bottom() : theirs.bottom().united(theirs, events);
+            S united = containsKey(key) ? theirs.bottom() : theirs.bottom().united(theirs, events);
             if (events.count() > before) {
                 keys.add(key);
-                stores.add(said);
+                stores.add(united);
             }
         });
         return keys.isEmpty() ? empty() : of(keys, stores, true);

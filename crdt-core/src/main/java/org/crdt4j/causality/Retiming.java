@@ -27,20 +27,6 @@ public final class Retiming {
     private final Map<Dot, Dot> replaced = new HashMap<>();
 
     /**
-     * Creates an object for the writes of one replica, in any of its incarnations.
-     *
-     * @param self the replica
-     * @param latest the latest time that peers accept
-     * @param most the maximum number of writes to change
-     * @param events creates new events
-     * @param clock creates new times
-     */
-    public Retiming(
-            ReplicaId self, HybridTimestamp latest, int most, Supplier<Dot> events, Supplier<HybridTimestamp> clock) {
-        this(author -> author.id() == self.id(), latest, most, events, clock);
-    }
-
-    /**
      * Creates an object for the writes of some replicas.
      *
      * @param authors selects the replicas whose writes get a new time

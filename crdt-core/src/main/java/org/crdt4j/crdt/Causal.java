@@ -101,18 +101,19 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
     }
 
     /**
-     * Joins this delta into a live object where that is possible without creating the store. An optional shortcut.
+     * Joins this delta into a live object where that is possible without creating its context or its store. An optional shortcut.
      *
      * @param target the live object
      * @return whether the delta was joined and was new; if not, nothing has changed
      */
     protected boolean joinInto(CausalCrdt<S, ?> target) {
-        return false;
-    }
-
-    /** Returns whether there is only a store so far, from which the context follows. */
-    boolean hasOnlyStore() {
-        return context == null && store != null;
+        S known = store;
+        if (context != null || known == null) {
+            return false;
+        }
+        /* inside a replica, more counts as seen than the object's context has, so the context cannot tell whether an event is new */
+        MutableCausalContext seen = target.replicaContext().context();
+        return target.replicaContext().seen() == seen && target.take(known, seen);
     }
 
     /** Returns the context for lookups only, without creating it. */

@@ -3,20 +3,15 @@ package org.crdt4j.crdt;
 
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.DotStore.Owner;
-import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +131,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
             inner.passTo(outer);
         }
         Causal<S> made = inner.delta();
-        return made == null ? new Causal<>(store.bottom(), CausalContext.empty()) : made;
+        return made == null ? emptyDelta() : made;
     }
 
     /**
@@ -151,15 +146,25 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return context;
     }
 
-    @Override
-    public final boolean join(Causal<S> delta) {
-        return delta.joinInto(this) || joinEvent(delta) || join(delta, delta.seen());
+    /**
+     * Installs and reports a local event that supersedes the whole store.
+     *
+     * @param after the new store, which has no other dot than that of the event
+     * @param dot the event
+     * @return the delta
+     */
+    protected Causal<S> supersede(S after, Dot dot) {
+        S before = store;
+        Causal<S> delta = commit(after, after, CausalContext.superseding(before, dot));
+        if (isObserved()) {
+            report(change(before, after));
+        }
+        return delta;
     }
 
-    /* Inside a replica, more counts as seen than the context has, so the context alone cannot tell whether an event is new. */
-    private boolean joinEvent(Causal<S> delta) {
-        MutableCausalContext context = replicaContext.context();
-        return delta.hasOnlyStore() && replicaContext.seen() == context && take(delta.store(), context);
+    @Override
+    public final boolean join(Causal<S> delta) {
+        return delta.joinInto(this) || join(delta, delta.seen());
     }
 
     /**
@@ -223,46 +228,18 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      */
     public final Causal<S> unite(S theirs) {
         Reissue events = new Reissue(replicaContext::nextDot);
-        S said = store.united(theirs, events);
-        if (events.count() == 0) {
-            return new Causal<>(store.bottom(), CausalContext.empty());
-        }
-        Causal<S> delta = new Causal<>(said, events.context());
+        S united = store.united(theirs, events);
+        return events.count() == 0 ? emptyDelta() : joinOwn(new Causal<>(united, events.context()));
+    }
+
+    private Causal<S> emptyDelta() {
+        return new Causal<>(store.bottom(), CausalContext.empty());
+    }
+
+    /* Joins a delta of new local events. Their dots are in the context already, so the context must not be asked whether they are new. */
+    final Causal<S> joinOwn(Causal<S> delta) {
         join(delta, DotCover.NONE, delta.context());
         return commit(store, delta);
-    }
-
-    /**
-     * Returns whether there is a write whose time peers refuse because the clock was ahead when the write was made.
-     *
-     * @param latest the latest time that peers accept
-     * @param authors the replicas whose writes count
-     * @return whether a write has a later time
-     */
-    public final boolean isLaterThan(HybridTimestamp latest, Predicate<ReplicaId> authors) {
-        Retiming probe = new Retiming(authors, latest, 1, () -> new Dot(replicaContext.replica(), 1), () -> latest);
-        store.retimed(probe);
-        return probe.count() > 0;
-    }
-
-    /**
-     * Gives writes whose time peers refuse the present time. Their values stay.
-     *
-     * @param latest the latest time that peers accept
-     * @param most the maximum number of writes to change
-     * @param authors the replicas whose writes are changed
-     * @return the number of writes changed
-     */
-    public final int retime(HybridTimestamp latest, int most, Predicate<ReplicaId> authors) {
-        Supplier<HybridTimestamp> clock = () -> replicaContext.nextTimestamp(HybridTimestamp.ZERO);
-        Retiming writes = new Retiming(authors, latest, most, replicaContext::nextDot, clock);
-        S said = store.retimed(writes);
-        if (writes.count() > 0) {
-            Causal<S> delta = new Causal<>(said, writes.context());
-            join(delta, DotCover.NONE, delta.context());
-            commit(store, delta);
-        }
-        return writes.count();
     }
 
     /**

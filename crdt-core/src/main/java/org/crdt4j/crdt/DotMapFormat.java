@@ -33,7 +33,6 @@ final class DotMapFormat<K, S extends DotStore<S>> implements WireFormat<DotMap<
 
     @Override
     public void write(DotMap<K, S> map, WireOutput out) {
-        Collisions.check(map.keys());
         int size = map.size();
         out.writeCount(map.isPartial() ? 1 : 0);
         out.writeSize(size);
@@ -42,6 +41,7 @@ final class DotMapFormat<K, S extends DotStore<S>> implements WireFormat<DotMap<
             out.writeKey(map.key(0));
             return;
         }
+        Collisions.check(map.keys());
         EntryOrder<K, S> entries = new EntryOrder<>(map, out);
         column.write(entries, out);
         for (int place = 0; place < size; place++) {

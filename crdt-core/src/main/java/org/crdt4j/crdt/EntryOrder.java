@@ -9,7 +9,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.Numbering;
 
 /**
  * The order in which the entries of a dot map are written: by their smallest dots. Keys without dots come first; entries that dots do not
@@ -21,7 +21,6 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
      * dense, so a row's number gives its position and sorting takes one pass. */
 
     private static final int SPARSE = 4;
-    private static final int FEW = 8;
 
     private final DotMap<K, S> map;
     private final WireOutput out;
@@ -29,10 +28,7 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
     private final int[] groups;
     private final long[] counters;
     private final int[] rows;
-    private ReplicaId[] origins = new ReplicaId[FEW];
-    private int known;
-    private int recent;
-    private @Nullable Map<ReplicaId, Integer> groupsByOrigin;
+    private final Numbering<ReplicaId> origins = new Numbering<>();
 
     /* the smallest dot of the current row */
     private int count;
@@ -63,7 +59,7 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
     public void accept(ReplicaId origin, long number) {
         int found = groupOf(origin);
         if (count++ > 0) {
-            int order = found == group ? 0 : origins[group].compareTo(origin);
+            int order = found == group ? 0 : origins.get(group).compareTo(origin);
             if (order < 0 || (order == 0 && number >= counter)) {
                 return;
             }
@@ -73,41 +69,13 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
     }
 
     private int groupOf(ReplicaId origin) {
-        if (recent < known && origins[recent] == origin) {
-            return recent;
-        }
-        recent = groupsByOrigin == null ? search(origin) : groupsByOrigin.getOrDefault(origin, known);
-        if (recent == known) {
-            add(origin);
-        }
-        return recent;
-    }
-
-    private int search(ReplicaId origin) {
-        int found = 0;
-        while (found < known && !origins[found].equals(origin)) {
-            found++;
-        }
-        return found;
-    }
-
-    private void add(ReplicaId origin) {
-        if (known == origins.length) {
-            origins = Arrays.copyOf(origins, 2 * known);
-        }
-        origins[known++] = origin;
-        if (groupsByOrigin != null) {
-            groupsByOrigin.put(origin, known - 1);
-        } else if (known > FEW) {
-            groupsByOrigin = new HashMap<>();
-            for (int each = 0; each < known; each++) {
-                groupsByOrigin.put(origins[each], each);
-            }
-        }
+        int number = origins.find(origin);
+        return number < 0 ? origins.add(origin) : number;
     }
 
     /* groups the rows by replica, those without dots first, and then sorts each group */
     private void order() {
+        int known = origins.size();
         int[] sizes = new int[known + 1];
         for (int each : groups) {
             sizes[each + 1]++;
@@ -127,9 +95,9 @@ final class EntryOrder<K, S extends DotStore<S>> implements DotConsumer {
     }
 
     private int[] byOrigin() {
-        return IntStream.range(0, known)
+        return IntStream.range(0, origins.size())
                 .boxed()
-                .sorted((one, other) -> origins[one].compareTo(origins[other]))
+                .sorted((one, other) -> origins.get(one).compareTo(origins.get(other)))
                 .mapToInt(Integer::intValue)
                 .toArray();
     }

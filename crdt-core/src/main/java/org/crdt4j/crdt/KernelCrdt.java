@@ -31,7 +31,7 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
 
     private final T kernel;
     private final MutableCausalContext context = new MutableCausalContext();
-    private final Receiving surroundings = new Receiving(context);
+    private final KernelContext kernelContext = new KernelContext(context);
 
     /**
      * Creates an object without any operation.
@@ -39,7 +39,7 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
      * @param type the type of the kernel
      */
     protected KernelCrdt(CrdtType<T, D, C> type) {
-        kernel = type.create(surroundings);
+        kernel = type.create(kernelContext);
     }
 
     /**
@@ -102,7 +102,7 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
      * @return the greatest such time, {@link HybridTimestamp#ZERO} if nothing was dropped
      */
     protected final HybridTimestamp forgottenUntil() {
-        return surroundings.forgottenUntil;
+        return kernelContext.forgottenUntil;
     }
 
     /**
@@ -121,9 +121,7 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
      * @return exactly these dots
      */
     protected static CausalContext contextOf(DotStore<?> observed, Dot dot) {
-        MutableCausalContext dots = CausalCrdt.dotsOf(observed);
-        dots.add(dot.replica(), dot.counter());
-        return dots.snapshot();
+        return CausalContext.superseding(observed, dot);
     }
 
     @Override
@@ -200,12 +198,12 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
     }
 
     /** The replica context of a kernel, which creates no events. It only records the latest time of dropped events. */
-    private static final class Receiving implements ReplicaContext {
+    private static final class KernelContext implements ReplicaContext {
 
         private final MutableCausalContext context;
         private HybridTimestamp forgottenUntil = HybridTimestamp.ZERO;
 
-        Receiving(MutableCausalContext context) {
+        KernelContext(MutableCausalContext context) {
             this.context = context;
         }
 

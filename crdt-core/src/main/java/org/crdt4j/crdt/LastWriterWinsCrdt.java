@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -233,8 +234,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         }
         DotMap<K, DotFun<Stamped<V>>> changed = store().put(key, DotFun.empty(), owner());
         advanceClock(TimedWrites.takeGone(changed));
-        return commit(
-                changed, DotMap.touching(key, DotFun.empty()), dotsOf(seen).snapshot());
+        return commit(changed, DotMap.touching(key, DotFun.empty()), CausalContext.of(seen));
     }
 
     /* No write is taken away here, so the clock need not be advanced. */

@@ -54,17 +54,6 @@ public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<Latt
      * @return the format
      */
     public static <V> WireFormat<LatticeValue<V>> format(Lattice<V> lattice) {
-        WireFormat<V> values = lattice.format();
-        return new WireFormat<>() {
-            @Override
-            public void write(LatticeValue<V> delta, WireOutput out) {
-                values.write(delta.value, out);
-            }
-
-            @Override
-            public LatticeValue<V> read(WireInput in) {
-                return new LatticeValue<>(values.read(in), lattice);
-            }
-        };
+        return WireFormat.of(lattice.format(), LatticeValue::value, value -> new LatticeValue<>(value, lattice));
     }
 }

@@ -39,24 +39,17 @@ record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
 
     @Override
     public WireFormat<Map<K, V>> format() {
-        V nothing = values.bottom();
-        WireFormat<Map<K, V>> entries = WireFormat.map(values.format());
-        return new WireFormat<>() {
-            @Override
-            public void write(Map<K, V> map, WireOutput out) {
-                Map<K, V> present = new HashMap<>(map);
-                present.values().removeIf(nothing::equals);
-                entries.write(present, out);
+        return WireFormat.of(WireFormat.<K, V>map(values.format()), this::withoutBottoms, map -> {
+            if (map.containsValue(values.bottom())) {
+                throw WireInput.corrupt("a key without a value");
             }
+            return map;
+        });
+    }
 
-            @Override
-            public Map<K, V> read(WireInput in) {
-                Map<K, V> map = entries.read(in);
-                if (map.containsValue(nothing)) {
-                    throw WireInput.corrupt("a key without a value");
-                }
-                return map;
-            }
-        };
+    private Map<K, V> withoutBottoms(Map<K, V> map) {
+        Map<K, V> present = new HashMap<>(map);
+        present.values().removeIf(values.bottom()::equals);
+        return present;
     }
 }

@@ -39,18 +39,6 @@ record ProductLattice<A, B>(Lattice<A> first, Lattice<B> second) implements Latt
     }
 
     static <A, B> WireFormat<Both<A, B>> format(WireFormat<A> first, WireFormat<B> second) {
-        return new WireFormat<>() {
-            @Override
-            public void write(Both<A, B> value, WireOutput out) {
-                first.write(value.first(), out);
-                second.write(value.second(), out);
-            }
-
-            @Override
-            public Both<A, B> read(WireInput in) {
-                A readFirst = first.read(in);
-                return new Both<>(readFirst, second.read(in));
-            }
-        };
+        return WireFormat.of(first, Both::first, second, Both::second, Both::new);
     }
 }

@@ -2,10 +2,10 @@
 package org.crdt4j.crdt;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.internal.Sets;
 
 /** Sets that only grow. */
 record UnionLattice<E>() implements Lattice<Set<E>> {
@@ -17,12 +17,7 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
 
     @Override
     public Set<E> join(Set<E> one, Set<E> other) {
-        if (one.containsAll(other)) {
-            return one;
-        }
-        Set<E> union = new HashSet<>(one);
-        union.addAll(other);
-        return Collections.unmodifiableSet(union);
+        return one.containsAll(other) ? one : Collections.unmodifiableSet(Sets.union(one, other));
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
@@ -42,6 +44,63 @@ public interface WireFormat<T> {
      * @throws org.crdt4j.error.CrdtException if the input is not valid
      */
     T read(WireInput in);
+
+    /**
+     * Returns the format of values that are written as another value.
+     *
+     * @param <T> the values
+     * @param <A> what is written for them
+     * @param part the format of what is written
+     * @param partOf returns what is written for a value
+     * @param constructor creates a value from what was read; refuses invalid data with {@link WireInput#corrupt}
+     * @return the format
+     */
+    static <T, A> WireFormat<T> of(WireFormat<A> part, Function<T, A> partOf, Function<A, T> constructor) {
+        return new WireFormat<>() {
+            @Override
+            public void write(T value, WireOutput out) {
+                part.write(partOf.apply(value), out);
+            }
+
+            @Override
+            public T read(WireInput in) {
+                return constructor.apply(part.read(in));
+            }
+        };
+    }
+
+    /**
+     * Returns the format of values with two parts, which are written one after the other.
+     *
+     * @param <T> the values
+     * @param <A> the first part
+     * @param <B> the second part
+     * @param first the format of the first part
+     * @param firstOf returns the first part of a value
+     * @param second the format of the second part
+     * @param secondOf returns the second part of a value
+     * @param constructor creates a value from its parts; refuses invalid ones with {@link WireInput#corrupt}
+     * @return the format
+     */
+    static <T, A, B> WireFormat<T> of(
+            WireFormat<A> first,
+            Function<T, A> firstOf,
+            WireFormat<B> second,
+            Function<T, B> secondOf,
+            BiFunction<A, B, T> constructor) {
+        return new WireFormat<>() {
+            @Override
+            public void write(T value, WireOutput out) {
+                first.write(firstOf.apply(value), out);
+                second.write(secondOf.apply(value), out);
+            }
+
+            @Override
+            public T read(WireInput in) {
+                return constructor.apply(first.read(in), second.read(in));
+            }
+        };
+    }
 
     /**
      * Returns the format of application values of registered classes.

@@ -9,8 +9,6 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 
 /**
  * The store of a field of any kind. Immutable, except that the owner of the content may edit it in place.
@@ -108,18 +106,8 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     }
 
     /* the kind is part of the field's address and is not written again */
+    @SuppressWarnings("unchecked") // each kind has one type of store
     static <S extends DotStore<S>> WireFormat<FieldStore> format(Kind kind, WireFormat<S> content) {
-        return new WireFormat<>() {
-            @Override
-            @SuppressWarnings("unchecked")
-            public void write(FieldStore store, WireOutput out) {
-                content.write((S) store.content, out);
-            }
-
-            @Override
-            public FieldStore read(WireInput in) {
-                return new FieldStore(kind, content.read(in));
-            }
-        };
+        return WireFormat.of(content, store -> (S) store.content, read -> new FieldStore(kind, read));
     }
 }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.flag;
 
-import java.util.function.Function;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -79,7 +77,8 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
      * @return the delta
      */
     public Causal<RemoveWins> enable() {
-        return put(RemoveWins::added);
+        Dot dot = replicaContext().nextDot();
+        return supersede(RemoveWins.added(dot), dot);
     }
 
     /**
@@ -88,20 +87,8 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
      * @return the delta
      */
     public Causal<RemoveWins> disable() {
-        return put(RemoveWins::removed);
-    }
-
-    private Causal<RemoveWins> put(Function<Dot, RemoveWins> event) {
-        RemoveWins before = store();
         Dot dot = replicaContext().nextDot();
-        MutableCausalContext context = dotsOf(before);
-        context.add(dot.replica(), dot.counter());
-        RemoveWins after = event.apply(dot);
-        Causal<RemoveWins> delta = commit(after, after, context.snapshot());
-        if (isObserved()) {
-            report(change(before, after));
-        }
-        return delta;
+        return supersede(RemoveWins.removed(dot), dot);
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.crdt4j.flag;
 
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -74,16 +73,8 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
      * @return the delta
      */
     public Causal<DotSet> enable() {
-        DotSet before = store();
         Dot dot = replicaContext().nextDot();
-        MutableCausalContext context = dotsOf(before);
-        context.add(dot.replica(), dot.counter());
-        DotSet after = DotSet.of(dot);
-        Causal<DotSet> delta = commit(after, after, context.snapshot());
-        if (isObserved()) {
-            report(change(before, after));
-        }
-        return delta;
+        return supersede(DotSet.of(dot), dot);
     }
 
     /**

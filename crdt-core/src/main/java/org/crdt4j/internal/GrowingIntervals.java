@@ -48,43 +48,20 @@ public final class GrowingIntervals {
         return from == to ? 0 : bounds[to - 1];
     }
 
-    /** Returns whether a number is in the set. */
-    public boolean contains(long number) {
-        return containsAll(number, number);
-    }
-
     /** Returns whether all numbers from {@code low} to {@code high} are in the set. */
     public boolean containsAll(long low, long high) {
-        int at = firstEndingAtOrAfter(low);
+        int at = Intervals.firstEndingAtOrAfter(bounds, from, to, low);
         return at < to && bounds[at] <= low && bounds[at + 1] >= high;
     }
 
     /** Returns a number up to which either all numbers from {@code low} on are in the set, or none is; at most {@code high}. */
     public long alikeUntil(long low, long high) {
-        int at = firstEndingAtOrAfter(low);
-        if (at == to) {
-            return high;
-        }
-        return Math.min(high, bounds[at] <= low ? bounds[at + 1] : bounds[at] - 1);
-    }
-
-    private int firstEndingAtOrAfter(long number) {
-        int low = 0;
-        int high = (to - from) / 2;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (bounds[from + 2 * middle + 1] < number) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return from + 2 * low;
+        return Intervals.alikeUntil(bounds, from, to, low, high);
     }
 
     /** Adds all numbers from {@code low} to {@code high}, and returns whether any is new. */
     public boolean add(long low, long high) {
-        int first = firstEndingAtOrAfter(low - 1);
+        int first = Intervals.firstEndingAtOrAfter(bounds, from, to, low - 1);
         if (first < to && bounds[first] <= low && bounds[first + 1] >= high) {
             return false;
         }

@@ -20,19 +20,23 @@ public final class Intervals {
         return at < set.length && set[at] <= number;
     }
 
-    /* returns the position of the first interval whose high is at least the number, or the length */
     private static int firstEndingAtOrAfter(long[] set, long number) {
+        return firstEndingAtOrAfter(set, 0, set.length, number);
+    }
+
+    /* returns the position of the first interval in a part of an array whose high is at least the number, or the end of the part */
+    static int firstEndingAtOrAfter(long[] bounds, int from, int to, long number) {
         int low = 0;
-        int high = set.length / 2;
+        int high = (to - from) / 2;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (set[2 * middle + 1] < number) {
+            if (bounds[from + 2 * middle + 1] < number) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return 2 * low;
+        return from + 2 * low;
     }
 
     /** Returns the set with all numbers from {@code low} to {@code high} added. */
@@ -134,11 +138,12 @@ public final class Intervals {
 
     /** Returns a number up to which either all numbers from {@code low} on are in the set, or none is; at most {@code high}. */
     public static long alikeUntil(long[] set, long low, long high) {
-        int at = firstEndingAtOrAfter(set, low);
-        if (at == set.length) {
-            return high;
-        }
-        return Math.min(high, set[at] <= low ? set[at + 1] : set[at] - 1);
+        return alikeUntil(set, 0, set.length, low, high);
+    }
+
+    static long alikeUntil(long[] bounds, int from, int to, long low, long high) {
+        int at = firstEndingAtOrAfter(bounds, from, to, low);
+        return at == to ? high : Math.min(high, bounds[at] <= low ? bounds[at + 1] : bounds[at] - 1);
     }
 
     /** Returns the highest number, 0 for the empty set. */

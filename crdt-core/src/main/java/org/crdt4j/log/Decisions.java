@@ -2,7 +2,6 @@
 package org.crdt4j.log;
 
 import java.math.BigInteger;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -163,16 +162,6 @@ final class Decisions {
 
     /** Returns the stock that remained after each event, for checks. */
     List<BigInteger> lefts() {
-        return new AbstractList<>() {
-            @Override
-            public BigInteger get(int index) {
-                return rows.get(index).left;
-            }
-
-            @Override
-            public int size() {
-                return rows.size();
-            }
-        };
+        return rows.stream().map(row -> row.left).toList();
     }
 }

@@ -270,7 +270,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         if (differing.isEmpty()) {
             return empty();
         }
-        differing.sort(Comparator.comparing(LogEntry<E>::time).thenComparing(LogEntry::dot));
+        differing.sort(null);
         Map<Dot, LogEntry<E>> united = new HashMap<>();
         for (LogEntry<E> entry : differing) {
             events.replace(of(entry));
@@ -289,7 +289,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
     public LogStore<E> retimed(Retiming writes) {
         List<LogEntry<E>> late = entries.values().stream()
                 .filter(entry -> writes.isDue(entry.dot(), entry.time()))
-                .sorted(Comparator.comparing(LogEntry<E>::time).thenComparing(LogEntry::dot))
+                .sorted()
                 .toList();
         Map<Dot, LogEntry<E>> retimed = new HashMap<>();
         for (LogEntry<E> entry : late) {

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.JoinScope;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -157,14 +157,12 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         DotMap<V, DotSet> values = valuesOf(key);
         DotSet before = values.get(value);
         Dot dot = replicaContext().nextDot();
-        MutableCausalContext context = dotsOf(before == null ? DotSet.empty() : before);
-        context.add(dot.replica(), dot.counter());
         DotSet fresh = DotSet.of(dot);
         boolean isNewKey = values.isEmpty();
         Causal<DotMap<K, DotMap<V, DotSet>>> delta = commit(
                 store().put(key, values.put(value, fresh, owner()), owner()),
                 DotMap.touching(key, DotMap.touching(value, fresh)),
-                context.snapshot());
+                CausalContext.superseding(before == null ? DotSet.empty() : before, dot));
         if (before == null && isObserved()) {
             reportKey(key, !isNewKey, true, new SetChange<>(Set.of(value), Set.of()));
         }
@@ -190,7 +188,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         Causal<DotMap<K, DotMap<V, DotSet>>> delta = commit(
                 store().put(key, values.put(value, DotSet.empty(), owner()), owner()),
                 DotMap.touching(key, DotMap.touching(value, DotSet.empty())),
-                dotsOf(before).snapshot());
+                CausalContext.of(before));
         if (isObserved()) {
             reportKey(key, true, !isLast, new SetChange<>(Set.of(), Set.of(value)));
         }
@@ -212,7 +210,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         Causal<DotMap<K, DotMap<V, DotSet>>> delta = commit(
                 store().put(key, DotMap.empty(), owner()),
                 DotMap.touching(key, DotMap.empty()),
-                dotsOf(values).snapshot());
+                CausalContext.of(values));
         if (isObserved()) {
             reportKey(key, true, false, new SetChange<>(Set.of(), values.keys()));
         }

@@ -311,17 +311,7 @@ public final class EventWindow {
 
     private static final class Format implements WireFormat<State> {
 
-        private final WireFormat<Map<Object, Long>> ages = WireFormat.map(new WireFormat<>() {
-            @Override
-            public void write(Long age, WireOutput out) {
-                out.writeCount(age);
-            }
-
-            @Override
-            public Long read(WireInput in) {
-                return in.readCount();
-            }
-        });
+        private final WireFormat<Map<Object, Long>> ages = WireFormat.map(Formats.COUNT);
 
         @Override
         public void write(State state, WireOutput out) {

@@ -9,8 +9,6 @@ import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Halving;
 
 /**
@@ -116,7 +114,9 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
      * @return the format
      */
     public static <K> WireFormat<KeyedSums<K>> format() {
-        return new Format<>();
+        WireFormat<Part<K>> part = WireFormat.of(
+                Formats.POSITIVE, Part::last, WireFormat.<K, BigInteger>map(Formats.SUM), Part::sums, Part::new);
+        return WireFormat.of(Formats.byReplica("sums", part), KeyedSums::parts, KeyedSums::of);
     }
 
     @Override
@@ -132,43 +132,5 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
     @Override
     public String toString() {
         return new TreeMap<>(parts).toString();
-    }
-
-    private static final class Format<K> implements WireFormat<KeyedSums<K>> {
-
-        private final WireFormat<Map<K, BigInteger>> sums = WireFormat.map(new WireFormat<>() {
-            @Override
-            public void write(BigInteger sum, WireOutput out) {
-                out.writeBytes(sum.toByteArray());
-            }
-
-            @Override
-            public BigInteger read(WireInput in) {
-                return Sums.sum(in.readBytes());
-            }
-        });
-
-        @Override
-        public void write(KeyedSums<K> value, WireOutput out) {
-            out.writeSize(value.parts.size());
-            new TreeMap<>(value.parts).forEach((replica, part) -> {
-                out.writeReplica(replica);
-                out.writeCount(part.last);
-                sums.write(part.sums, out);
-            });
-        }
-
-        @Override
-        public KeyedSums<K> read(WireInput in) {
-            Map<ReplicaId, Part<K>> parts = new HashMap<>();
-            for (int left = in.readSize(); left > 0; left--) {
-                ReplicaId replica = in.readReplica();
-                Part<K> part = new Part<>(in.readPositive(), sums.read(in));
-                if (parts.put(replica, part) != null) {
-                    throw WireInput.corrupt("sums with " + replica + " twice");
-                }
-            }
-            return of(parts);
-        }
     }
 }

@@ -16,8 +16,6 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +44,7 @@ public final class OpCounterMap<K>
             KeyedSums.none(),
             OpCounterMap::new,
             OperationFormat.<Add<Object>>none()
-                    .with(Add.class, WireFormat.map(new Amount()), Add<Object>::amounts, Add<Object>::new),
+                    .with(Add.class, WireFormat.map(Formats.SIGNED), Add<Object>::amounts, Add<Object>::new),
             KeyedSums.format());
 
     private final Map<ReplicaId, Live<K>> parts = new HashMap<>();
@@ -308,19 +306,6 @@ public final class OpCounterMap<K>
          */
         public Add {
             amounts = Map.copyOf(amounts);
-        }
-    }
-
-    private static final class Amount implements WireFormat<Long> {
-
-        @Override
-        public void write(Long amount, WireOutput out) {
-            out.writeSigned(amount);
-        }
-
-        @Override
-        public Long read(WireInput in) {
-            return in.readSigned();
         }
     }
 }

@@ -41,17 +41,7 @@ final class OperationFormat<O> implements WireFormat<O> {
 
     <K extends O, A> OperationFormat<O> with(
             Class<? super K> kind, WireFormat<A> first, Function<K, A> firstOf, Function<A, K> constructor) {
-        return with(kind, new WireFormat<K>() {
-            @Override
-            public void write(K operation, WireOutput out) {
-                first.write(firstOf.apply(operation), out);
-            }
-
-            @Override
-            public K read(WireInput in) {
-                return constructor.apply(first.read(in));
-            }
-        });
+        return with(kind, WireFormat.of(first, firstOf, constructor));
     }
 
     <K extends O, A, B> OperationFormat<O> with(
@@ -61,18 +51,7 @@ final class OperationFormat<O> implements WireFormat<O> {
             WireFormat<B> second,
             Function<K, B> secondOf,
             BiFunction<A, B, K> constructor) {
-        return with(kind, new WireFormat<K>() {
-            @Override
-            public void write(K operation, WireOutput out) {
-                first.write(firstOf.apply(operation), out);
-                second.write(secondOf.apply(operation), out);
-            }
-
-            @Override
-            public K read(WireInput in) {
-                return constructor.apply(first.read(in), second.read(in));
-            }
-        });
+        return with(kind, WireFormat.of(first, firstOf, second, secondOf, constructor));
     }
 
     <K extends O, A, B, C> OperationFormat<O> with(

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.op;
 
-import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.ReplicaId;
@@ -20,6 +18,7 @@ final class PureLogFormat<O> implements WireFormat<PureLog<O>> {
 
     private final WireFormat<VersionVector> vector = WireFormat.versionVector();
     private final WireFormat<CausalContext> context = WireFormat.context();
+    private final WireFormat<Map<ReplicaId, VersionVector>> pasts = Formats.byReplica("pasts", vector);
     private final WireFormat<DotFun<O>> operations;
 
     PureLogFormat(WireFormat<O> operation) {
@@ -35,11 +34,7 @@ final class PureLogFormat<O> implements WireFormat<PureLog<O>> {
             context.write(log.delivered, out);
         }
         vector.write(log.stable, out);
-        out.writeSize(log.pasts.size());
-        new TreeMap<>(log.pasts).forEach((origin, past) -> {
-            out.writeReplica(origin);
-            vector.write(past, out);
-        });
+        pasts.write(log.pasts, out);
         operations.write(log.kept, out);
     }
 
@@ -48,14 +43,8 @@ final class PureLogFormat<O> implements WireFormat<PureLog<O>> {
         VersionVector contiguous = vector.read(in);
         CausalContext delivered = contiguous.isEmpty() ? context.read(in) : CausalContext.of(contiguous);
         VersionVector stable = delivered.isEmpty() ? VersionVector.empty() : vector.read(in);
-        Map<ReplicaId, VersionVector> pasts = new HashMap<>();
-        for (int left = in.readSize(); left > 0; left--) {
-            ReplicaId origin = in.readReplica();
-            if (pasts.put(origin, vector.read(in)) != null) {
-                throw WireInput.corrupt("two pasts of " + origin);
-            }
-        }
-        PureLog<O> log = new PureLog<>(operations.read(in), delivered, stable, pasts);
+        Map<ReplicaId, VersionVector> byOrigin = pasts.read(in);
+        PureLog<O> log = new PureLog<>(operations.read(in), delivered, stable, byOrigin);
         String flaw = log.flaw();
         if (flaw == null && !contiguous.isEmpty()) {
             flaw = log.gap();

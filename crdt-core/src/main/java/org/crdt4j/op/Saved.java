@@ -2,12 +2,10 @@
 package org.crdt4j.op;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.crdt4j.causality.CausalStability;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -35,6 +33,10 @@ public record Saved<O>(
         HybridTimestamp time,
         List<Pending<O>> pending,
         Optional<CausalStability.Snapshot> stability) {
+
+    private static final WireFormat<Map<ReplicaId, VersionVector>> MEMBERS =
+            Formats.byReplica("versions", WireFormat.versionVector());
+    private static final WireFormat<Map<ReplicaId, Long>> RETIRED = Formats.byReplica("retirements", Formats.COUNT);
 
     /**
      * Copies the list.
@@ -119,18 +121,9 @@ public record Saved<O>(
     private static void writeStability(Optional<CausalStability.Snapshot> tracked, WireOutput out) {
         out.writeCount(tracked.isPresent() ? 1 : 0);
         tracked.ifPresent(stability -> {
-            WireFormat<VersionVector> vector = WireFormat.versionVector();
-            vector.write(stability.stable(), out);
-            out.writeSize(stability.members().size());
-            new TreeMap<>(stability.members()).forEach((member, delivered) -> {
-                out.writeReplica(member);
-                vector.write(delivered, out);
-            });
-            out.writeSize(stability.retired().size());
-            new TreeMap<>(stability.retired()).forEach((member, last) -> {
-                out.writeReplica(member);
-                out.writeCount(last);
-            });
+            WireFormat.versionVector().write(stability.stable(), out);
+            MEMBERS.write(stability.members(), out);
+            RETIRED.write(stability.retired(), out);
         });
     }
 
@@ -138,16 +131,9 @@ public record Saved<O>(
         if (!in.readFlag()) {
             return Optional.empty();
         }
-        WireFormat<VersionVector> vector = WireFormat.versionVector();
-        VersionVector stable = vector.read(in);
-        Map<ReplicaId, VersionVector> members = new HashMap<>();
-        for (int left = in.readSize(); left > 0; left--) {
-            members.put(in.readReplica(), vector.read(in));
-        }
-        Map<ReplicaId, Long> retired = new HashMap<>();
-        for (int left = in.readSize(); left > 0; left--) {
-            retired.put(in.readReplica(), in.readCount());
-        }
+        VersionVector stable = WireFormat.versionVector().read(in);
+        Map<ReplicaId, VersionVector> members = MEMBERS.read(in);
+        Map<ReplicaId, Long> retired = RETIRED.read(in);
         return Optional.of(new CausalStability.Snapshot(stable, members, retired));
     }
 

@@ -12,7 +12,6 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,24 +95,16 @@ public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
      * @return the format
      */
     static WireFormat<Standing> format() {
-        WireFormat<EventTime> time = EventTime.format();
-        WireFormat<DotFun<HybridTimestamp>> observed = WireFormat.dotFun(WireFormat.timestamp());
-        return new WireFormat<>() {
-            @Override
-            public void write(Standing standing, WireOutput out) {
-                time.write(standing.time, out);
-                observed.write(standing.observed, out);
-            }
-
-            @Override
-            public Standing read(WireInput in) {
-                EventTime event = time.read(in);
-                DotFun<HybridTimestamp> writes = observed.read(in);
-                if (isImpossible(event, writes)) {
-                    throw WireInput.corrupt("a write after " + HybridTimestamp.MAX);
-                }
-                return new Standing(event, writes);
-            }
-        };
+        return WireFormat.of(
+                EventTime.format(),
+                Standing::time,
+                WireFormat.dotFun(WireFormat.timestamp()),
+                Standing::observed,
+                (time, observed) -> {
+                    if (isImpossible(time, observed)) {
+                        throw WireInput.corrupt("a write after " + HybridTimestamp.MAX);
+                    }
+                    return new Standing(time, observed);
+                });
     }
 }

@@ -2,7 +2,6 @@
 package org.crdt4j.op;
 
 import java.math.BigInteger;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +11,6 @@ import java.util.function.BiConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Halving;
 
 /**
@@ -25,8 +22,10 @@ import org.crdt4j.internal.Halving;
 public final class Sums implements Delta<Sums> {
 
     private static final Sums NONE = new Sums(Map.of());
-    private static final int MAX_BYTES = 2 * Long.BYTES;
-    private static final WireFormat<Sums> FORMAT = new Format();
+    private static final WireFormat<Part> PART =
+            WireFormat.of(Formats.POSITIVE, Part::last, Formats.SUM, Part::sum, Part::new);
+    private static final WireFormat<Sums> FORMAT = WireFormat.of(
+            Formats.byReplica("sums", PART), sums -> sums.parts, parts -> parts.isEmpty() ? NONE : new Sums(parts));
 
     private final Map<ReplicaId, Part> parts;
 
@@ -170,43 +169,5 @@ public final class Sums implements Delta<Sums> {
     @Override
     public String toString() {
         return new TreeMap<>(parts).toString();
-    }
-
-    private static final class Format implements WireFormat<Sums> {
-
-        @Override
-        public void write(Sums sums, WireOutput out) {
-            out.writeSize(sums.parts.size());
-            new TreeMap<>(sums.parts).forEach((replica, part) -> {
-                out.writeReplica(replica);
-                out.writeCount(part.last);
-                out.writeBytes(part.sum.toByteArray());
-            });
-        }
-
-        @Override
-        public Sums read(WireInput in) {
-            Map<ReplicaId, Part> parts = new HashMap<>();
-            for (int left = in.readSize(); left > 0; left--) {
-                ReplicaId replica = in.readReplica();
-                Part part = new Part(in.readPositive(), sum(in.readBytes()));
-                if (parts.put(replica, part) != null) {
-                    throw WireInput.corrupt("sums with " + replica + " twice");
-                }
-            }
-            return parts.isEmpty() ? NONE : new Sums(parts);
-        }
-    }
-
-    /** Decodes a sum. */
-    static BigInteger sum(byte[] bytes) {
-        if (bytes.length == 0 || bytes.length > MAX_BYTES) {
-            throw WireInput.corrupt("a sum of " + bytes.length + " bytes");
-        }
-        BigInteger sum = new BigInteger(bytes);
-        if (!Arrays.equals(sum.toByteArray(), bytes)) {
-            throw WireInput.corrupt("a sum that is written too long");
-        }
-        return sum;
     }
 }

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -85,16 +84,8 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
      */
     public Causal<DotFun<V>> assign(V value) {
         replicaContext().admit(Objects.requireNonNull(value, "value"));
-        DotFun<V> before = store();
-        MutableCausalContext context = dotsOf(before);
         Dot dot = replicaContext().nextDot();
-        context.add(dot.replica(), dot.counter());
-        DotFun<V> after = DotFun.of(dot, value);
-        Causal<DotFun<V>> delta = commit(after, after, context.snapshot());
-        if (isObserved()) {
-            report(change(before, after));
-        }
-        return delta;
+        return supersede(DotFun.of(dot, value), dot);
     }
 
     /**

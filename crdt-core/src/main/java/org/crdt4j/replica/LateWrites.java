@@ -13,6 +13,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.FutureWrites;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -134,7 +135,7 @@ final class LateWrites {
         long writes = 0;
         int most = MOST_WRITES_OF_AN_EVENT;
         while (entry.hold(
-                crdt -> crdt instanceof CausalCrdt<?, ?> causal && causal.isLaterThan(latest, this::isMine))) {
+                crdt -> crdt instanceof CausalCrdt<?, ?> causal && FutureWrites.exist(causal, latest, this::isMine))) {
             try {
                 writes += correct(entry, latest, most);
             } catch (LimitExceededException tooLarge) { // nothing was changed
@@ -154,7 +155,8 @@ final class LateWrites {
                 transactions.get(),
                 transaction -> transaction
                         .object(entry.name(), entry.type())
-                        .update(crdt -> writes.add(((CausalCrdt<?, ?>) crdt).retime(latest, most, this::isMine))));
+                        .update(crdt ->
+                                writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, this::isMine))));
         return writes.get(0);
     }
 }

@@ -19,7 +19,6 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,27 +85,17 @@ public final class ConfirmationSet<P>
                 "confirmation-set",
                 new LatticeValue<>(lattice.bottom(), lattice),
                 ConfirmationSet::new,
-                checked(LatticeValue.format(lattice)));
+                WireFormat.of(
+                        lattice.format(), LatticeValue::value, value -> new LatticeValue<>(checked(value), lattice)));
     }
 
-    private static <P> WireFormat<LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>> checked(
-            WireFormat<LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>> format) {
-        return new WireFormat<>() {
-            @Override
-            public void write(LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> delta, WireOutput out) {
-                format.write(delta, out);
-            }
-
-            @Override
-            public LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> read(WireInput in) {
-                LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> delta = format.read(in);
-                Map<?, ? extends Optional<?>> seals = delta.value().first();
-                if (!seals.entrySet().stream().allMatch(seal -> isSeal(seal.getKey(), seal.getValue()))) {
-                    throw WireInput.corrupt("a seal requires an impossible number of confirmations");
-                }
-                return delta;
-            }
-        };
+    private static <P> Both<Map<Set<P>, Optional<Integer>>, Set<P>> checked(
+            Both<Map<Set<P>, Optional<Integer>>, Set<P>> decoded) {
+        Map<?, ? extends Optional<?>> seals = decoded.first();
+        if (!seals.entrySet().stream().allMatch(seal -> isSeal(seal.getKey(), seal.getValue()))) {
+            throw WireInput.corrupt("a seal requires an impossible number of confirmations");
+        }
+        return decoded;
     }
 
     private static boolean isSeal(Object participants, Optional<?> required) {

@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.internal.Sets;
 
 /**
  * A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union.
@@ -99,12 +98,7 @@ public final class Elements<E> implements Delta<Elements<E>> {
     /** Returns the union; this object if the other set adds nothing. */
     @Override
     public Elements<E> join(Elements<E> other) {
-        if (all.containsAll(other.all)) {
-            return this;
-        }
-        Set<E> union = new HashSet<>(all);
-        union.addAll(other.all);
-        return new Elements<>(union);
+        return all.containsAll(other.all) ? this : new Elements<>(Sets.union(all, other.all));
     }
 
     Elements<E> without(Predicate<? super E> unwanted) {
@@ -133,18 +127,7 @@ public final class Elements<E> implements Delta<Elements<E>> {
      * @return the format
      */
     public static <E> WireFormat<Elements<E>> format() {
-        WireFormat<Set<E>> sets = WireFormat.set();
-        return new WireFormat<>() {
-            @Override
-            public void write(Elements<E> elements, WireOutput out) {
-                sets.write(elements.all, out);
-            }
-
-            @Override
-            public Elements<E> read(WireInput in) {
-                return wrap(sets.read(in));
-            }
-        };
+        return WireFormat.of(WireFormat.<E>set(), elements -> elements.all, Elements::wrap);
     }
 
     @Override

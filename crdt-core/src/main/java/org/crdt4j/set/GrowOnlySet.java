@@ -2,7 +2,6 @@
 package org.crdt4j.set;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -12,7 +11,6 @@ import org.crdt4j.crdt.DotlessCrdt;
 import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
-import org.crdt4j.internal.LiveSet;
 
 /**
  * A set that only grows (G-set).
@@ -69,7 +67,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     @Override
     public Set<E> elements() {
-        return new LiveSet<>(() -> Collections.unmodifiableSet(live.now()).iterator(), this::size, this::contains);
+        return live.view();
     }
 
     /** Returns the current elements. Takes O(1); the next change then copies the set once. */

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.set;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
 
 /** Elements that are edited in place until a snapshot is taken; the next edit then copies them once. Not thread-safe. */
@@ -24,6 +26,11 @@ final class LiveElements<E> {
     /** Returns the current elements, for immediate reading. */
     Set<E> now() {
         return elements;
+    }
+
+    /** Returns a read-only view that follows all changes. */
+    Set<E> view() {
+        return new LiveSet<>(() -> Collections.unmodifiableSet(elements).iterator(), this::size, this::contains);
     }
 
     /** Returns whether the element was absent. */

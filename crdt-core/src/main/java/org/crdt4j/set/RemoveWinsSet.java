@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
@@ -241,7 +242,7 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         for (E element : gone.keys()) {
             changed = changed.put(element, RemoveWins.nothing(), owner());
         }
-        return commit(changed, forgetting(gone), dotsOf(gone).snapshot());
+        return commit(changed, forgetting(gone), CausalContext.of(gone));
     }
 
     /**

@@ -15,8 +15,6 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.internal.LiveSet;
 
 /**
  * A set in which a removed element can never be added again (2P-set).
@@ -90,7 +88,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     @Override
     public Set<E> elements() {
-        return new LiveSet<>(() -> Collections.unmodifiableSet(present.now()).iterator(), this::size, this::contains);
+        return present.view();
     }
 
     /** Returns the current elements. Takes O(1); the next change then copies the set once. */
@@ -306,22 +304,12 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
         static <E> WireFormat<Phases<E>> format() {
             WireFormat<Elements<E>> elements = Elements.format();
-            return new WireFormat<>() {
-                @Override
-                public void write(Phases<E> phases, WireOutput out) {
-                    elements.write(phases.present, out);
-                    elements.write(phases.removed, out);
+            return WireFormat.of(elements, Phases::present, elements, Phases::removed, (present, removed) -> {
+                if (!Collections.disjoint(present.all(), removed.all())) {
+                    throw WireInput.corrupt("an element that is both there and removed");
                 }
-
-                @Override
-                public Phases<E> read(WireInput in) {
-                    Phases<E> phases = new Phases<>(elements.read(in), elements.read(in));
-                    if (!Collections.disjoint(phases.present.all(), phases.removed.all())) {
-                        throw WireInput.corrupt("an element that is both there and removed");
-                    }
-                    return phases;
-                }
-            };
+                return new Phases<>(present, removed);
+            });
         }
 
         @Override

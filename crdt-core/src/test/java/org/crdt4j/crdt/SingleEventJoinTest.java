@@ -84,7 +84,7 @@ class SingleEventJoinTest {
 
     /* encoding creates the context of a delta, after which the shortcut would not apply to it again */
     private static <S extends DotStore<S>> Causal<S> withContext(Causal<S> delta) {
-        return delta.hasOnlyStore() ? new Causal<>(delta.store(), CausalContext.ofDelta(delta.store())) : delta;
+        return delta.isAboutItsStore() ? new Causal<>(delta.store(), CausalContext.ofDelta(delta.store())) : delta;
     }
 
     @Test

@@ -62,7 +62,7 @@ class GrowingIntervalsTest {
         assertEquals(model.isEmpty(), set.isEmpty());
         assertEquals(model.isEmpty() ? 0 : model.last(), set.max());
         for (long number = 1; number <= (model.isEmpty() ? 1 : model.last() + 1); number++) {
-            assertEquals(model.contains(number), set.contains(number), "contains " + number);
+            assertEquals(model.contains(number), set.containsAll(number, number), "contains " + number);
         }
         long[] intervals = {1, 1};
         for (long number : model) {
@@ -75,7 +75,7 @@ class GrowingIntervalsTest {
     void ends_doNotOverflow() {
         GrowingIntervals set = new GrowingIntervals(Long.MAX_VALUE - 2, Long.MAX_VALUE - 2);
         assertTrue(set.add(Long.MAX_VALUE, Long.MAX_VALUE));
-        assertFalse(set.contains(Long.MAX_VALUE - 1));
+        assertFalse(set.containsAll(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1));
         assertTrue(set.add(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1));
         assertFalse(set.add(Long.MAX_VALUE - 2, Long.MAX_VALUE));
         assertArrayEquals(new long[] {Long.MAX_VALUE - 2, Long.MAX_VALUE}, set.after(0));
