@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> permits DotSetColumn, TimedColumn {
 
     /* A word holds the index of the dot's replica in the dictionary (16 bits) and the dot's counter (48 bits). A counter is never 0, which
-     * leaves two words for stores that are not a single dot. EMPTIED marks an empty store: a key that a partial map touches. BESIDE marks a
-     * store that does not fit because it has several dots, a replica beyond the dictionary's capacity or a counter that is too large. Such a
-     * store is kept as an object in `beside`. */
+     * leaves two words for stores that are not a single dot. EMPTY marks an empty store: a key that a partial map touches. OVERFLOW marks a
+     * store that does not fit because it has several dots, a replica beyond the dictionary's capacity or a counter that is too large. Such
+     * a store is kept as an object in `overflow`. */
 
     private static final int COUNTER_BITS = 48;
     private static final long COUNTER = (1L << COUNTER_BITS) - 1;
-    private static final long EMPTIED = 0;
-    private static final long BESIDE = 1L << COUNTER_BITS;
+    private static final long EMPTY = 0;
+    private static final long OVERFLOW = 1L << COUNTER_BITS;
 
     /* the minimum number of equal rows for each differing one */
     private static final int MIN_EQUAL = 8;
@@ -30,7 +30,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     /* the replicas, numbered in the order of their first dots */
     private final Numbering<ReplicaId> dictionary;
-    private Object @Nullable [] beside;
+    private Object @Nullable [] overflow;
 
     /* the replica of the dot that was written last, and its number */
     private @Nullable ReplicaId recentOrigin;
@@ -44,7 +44,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     DotColumn(DotColumn<S> original) {
         words = original.words.clone();
         dictionary = new Numbering<>(original.dictionary);
-        beside = original.beside == null ? null : original.beside.clone();
+        overflow = original.overflow == null ? null : original.overflow.clone();
     }
 
     @Override
@@ -71,14 +71,14 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     /** Clears the payload of a row. */
     abstract void clearPayload(int row);
 
-    /** Called when a store has been put into `beside`. */
-    void besideCame(S store) {}
+    /** Called when a store has been put into `overflow`. */
+    void overflowAdded(S store) {}
 
-    /** Called when a store is removed from `beside`. */
-    void besideWent(S store) {}
+    /** Called when a store is removed from `overflow`. */
+    void overflowRemoved(S store) {}
 
     /** Called before a row is removed. */
-    void leaving(int row) {}
+    void beforeRemoval(int row) {}
 
     final Numbering<ReplicaId> dictionary() {
         return dictionary;
@@ -121,7 +121,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     final int @Nullable [] differing(int size, DotColumn<S> other, int otherSize) {
         int rows = Math.min(size, otherSize);
         int limit = rows / MIN_EQUAL;
-        boolean comparable = beside == null && other.beside == null && dictionary.agrees(other.dictionary);
+        boolean comparable = overflow == null && other.overflow == null && dictionary.agrees(other.dictionary);
         if (!comparable || Math.abs(size - otherSize) > limit) {
             return null;
         }
@@ -152,7 +152,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         if (number < 0) {
             return false;
         }
-        clearBeside(row);
+        clearOverflow(row);
         words[row] = (long) number << COUNTER_BITS | counter;
         return true;
     }
@@ -162,7 +162,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         if (place(row, event.origin(), event.counter())) {
             takePayload(row, event);
         } else {
-            setBeside(row, event.store());
+            setOverflow(row, event.store());
         }
     }
 
@@ -173,49 +173,49 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
         } else if (place(row, from.replica(fromRow), from.counter(fromRow))) {
             takePayload(row, from, fromRow);
         } else {
-            setBeside(row, from.get(fromRow));
+            setOverflow(row, from.get(fromRow));
         }
     }
 
     @Override
     final void set(int row, S store) {
         if (store.isEmpty()) {
-            clearBeside(row);
+            clearOverflow(row);
             clearPayload(row);
-            words[row] = EMPTIED;
+            words[row] = EMPTY;
         } else if (!setOne(row, store)) {
-            setBeside(row, store);
+            setOverflow(row, store);
         }
     }
 
-    private void setBeside(int row, S store) {
-        Object[] others = beside;
+    private void setOverflow(int row, S store) {
+        Object[] others = overflow;
         if (others == null || others.length < words.length) {
             others = others == null ? new Object[words.length] : Arrays.copyOf(others, words.length);
-            beside = others;
+            overflow = others;
         }
-        clearBeside(row);
+        clearOverflow(row);
         others[row] = store;
-        words[row] = BESIDE;
+        words[row] = OVERFLOW;
         clearPayload(row);
-        besideCame(store);
+        overflowAdded(store);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the slot is not read after this
-    private void clearBeside(int row) {
-        if (beside != null && words[row] == BESIDE) {
-            besideWent((S) beside[row]);
-            beside[row] = null;
+    private void clearOverflow(int row) {
+        if (overflow != null && words[row] == OVERFLOW) {
+            overflowRemoved((S) overflow[row]);
+            overflow[row] = null;
         }
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // a row is marked BESIDE only if its slot is filled
+    @SuppressWarnings({"unchecked", "NullAway"}) // a row is marked OVERFLOW only if its slot is filled
     final S get(int row) {
         if (isOne(row)) {
             return store(row, replica(row), counter(row));
         }
-        return words[row] == BESIDE ? (S) beside[row] : emptyStore();
+        return words[row] == OVERFLOW ? (S) overflow[row] : emptyStore();
     }
 
     /** Returns the empty store. */
@@ -223,7 +223,7 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
 
     @Override
     final boolean isEmpty(int row) {
-        return words[row] == EMPTIED;
+        return words[row] == EMPTY;
     }
 
     @Override
@@ -244,20 +244,20 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // a row is marked BESIDE only if its slot is filled
+    @SuppressWarnings({"unchecked", "NullAway"}) // a row is marked OVERFLOW only if its slot is filled
     final void moveLast(int last, int row) {
-        leaving(row);
+        beforeRemoval(row);
         if (row != last) {
-            clearBeside(row);
-            if (words[last] == BESIDE) {
-                beside[row] = beside[last];
-                besideCame((S) beside[row]);
+            clearOverflow(row);
+            if (words[last] == OVERFLOW) {
+                overflow[row] = overflow[last];
+                overflowAdded((S) overflow[row]);
             }
             words[row] = words[last];
             takePayload(row, this, last);
         }
-        clearBeside(last);
+        clearOverflow(last);
         clearPayload(last);
-        words[last] = EMPTIED;
+        words[last] = EMPTY;
     }
 }

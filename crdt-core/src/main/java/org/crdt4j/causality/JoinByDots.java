@@ -73,9 +73,9 @@ final class JoinByDots<K, S extends DotStore<S>> {
     }
 
     private void joinAll() {
-        LiveDots live = new LiveDots();
+        DotBitmaps live = new DotBitmaps();
         if (other.column() instanceof DotColumn<S> theirs) {
-            live = LiveDots.of(theirs, other.size());
+            live = DotBitmaps.of(theirs, other.size());
             takeNew(theirs);
         }
         if (target.column() instanceof DotColumn<S> mine) {
@@ -129,7 +129,7 @@ final class JoinByDots<K, S extends DotStore<S>> {
     }
 
     /* from the last row to the first, because the last row takes the place of a removed one */
-    private void dropRemoved(DotColumn<S> mine, LiveDots live) {
+    private void dropRemoved(DotColumn<S> mine, DotBitmaps live) {
         long[] seen = contiguous(mine.dictionary(), scope.theirs());
         int[] theirNumbers = live.numbersOf(mine.dictionary());
         for (int row = target.size() - 1; row >= 0; row--) {

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /** A column of timed writes. The payload of a dot is a time and a value, or no value if the write was a removal. */
 final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
 
-    /* present is the number of rows whose greatest write has a value. gone is the latest time of a write whose row was removed; takeGone()
-     * resets it. */
+    /* present is the number of rows whose greatest write has a value. latestRemoved is the latest time of a write whose row was removed;
+     * takeGone() resets it. */
 
     private long[] times;
     private @Nullable Object[] values;
     private int present;
-    private long gone;
+    private long latestRemoved;
 
     TimedColumn() {
         times = new long[0];
@@ -59,9 +59,9 @@ final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
 
     /** Returns the latest time of a write whose row was removed since the previous call, 0 if there is none. */
     long takeGone() {
-        long latest = gone;
+        long latest = latestRemoved;
         if (latest != 0) {
-            gone = 0;
+            latestRemoved = 0;
         }
         return latest;
     }
@@ -128,21 +128,21 @@ final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
     }
 
     @Override
-    void besideCame(DotFun<Stamped<V>> store) {
+    void overflowAdded(DotFun<Stamped<V>> store) {
         present += isTimed(store) && TimedWrites.isPresent(store) ? 1 : 0;
     }
 
     @Override
-    void besideWent(DotFun<Stamped<V>> store) {
+    void overflowRemoved(DotFun<Stamped<V>> store) {
         present -= isTimed(store) && TimedWrites.isPresent(store) ? 1 : 0;
     }
 
     @Override
-    void leaving(int row) {
+    void beforeRemoval(int row) {
         DotFun<?> several = isOne(row) ? DotFun.empty() : get(row);
         long time = isOne(row)
                 ? times[row]
                 : isTimed(several) ? TimedWrites.latest(get(row)).packed() : 0;
-        gone = Long.compareUnsigned(time, gone) > 0 ? time : gone;
+        latestRemoved = Long.compareUnsigned(time, latestRemoved) > 0 ? time : latestRemoved;
     }
 }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.crdt4j.codec.ClassHistory.Fate;
 import org.crdt4j.codec.ClassHistory.Part;
-import org.crdt4j.internal.Fitting;
+import org.crdt4j.internal.CollectionConverter;
 import org.jspecify.annotations.Nullable;
 
 /** One position in the stored form of a record: an existing or a removed component. */
@@ -110,7 +110,7 @@ final class RecordPlace {
             Object value = in.readOwnPart();
             components[index] = accessor == null || value == null || held.isInstance(value)
                     ? value
-                    : Fitting.to(accessor.getGenericReturnType(), held, value);
+                    : CollectionConverter.to(accessor.getGenericReturnType(), held, value);
             return true;
         }
         int start = in.bytes().position();

@@ -147,16 +147,16 @@ final class Component {
 
     private Optional<Object> present(Object live, int depth) {
         return switch (kind) {
-            case REGISTER -> Live.register(live).value().flatMap(value -> form.shown(value, name));
-            case MULTI_VALUE -> Optional.of(shown(Live.multiValue(live).value()));
-            case COUNTER -> Optional.of(form.exact(Live.counter(live).bigValue()));
-            case SET -> Optional.of(shown(Live.set(live).elements()));
-            case LIST -> Optional.of(shown(Live.list(live).value()));
-            case MOVABLE_LIST -> Optional.of(shown(Live.movableList(live).value()));
-            case TEXT -> Optional.of(Live.text(live).value());
-            case RICH_TEXT -> Optional.of(Live.richText(live).text());
-            case FLAG -> Optional.of(Live.flag(live).isEnabled());
-            case DOCUMENT -> Optional.of(nested().read(Live.document(live), depth + 1));
+            case REGISTER -> Casts.register(live).value().flatMap(value -> form.shown(value, name));
+            case MULTI_VALUE -> Optional.of(shown(Casts.multiValue(live).value()));
+            case COUNTER -> Optional.of(form.exact(Casts.counter(live).bigValue()));
+            case SET -> Optional.of(shown(Casts.set(live).elements()));
+            case LIST -> Optional.of(shown(Casts.list(live).value()));
+            case MOVABLE_LIST -> Optional.of(shown(Casts.movableList(live).value()));
+            case TEXT -> Optional.of(Casts.text(live).value());
+            case RICH_TEXT -> Optional.of(Casts.richText(live).text());
+            case FLAG -> Optional.of(Casts.flag(live).isEnabled());
+            case DOCUMENT -> Optional.of(nested().read(Casts.document(live), depth + 1));
         };
     }
 

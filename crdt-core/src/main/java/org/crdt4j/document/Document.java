@@ -202,7 +202,7 @@ public final class Document
         List<String> below = names.subList(1, names.size());
         return readKey(
                         new Field(name, Kind.DOCUMENT),
-                        field -> Live.document(field.live()).readAt(below, kind, query))
+                        field -> Casts.document(field.live()).readAt(below, kind, query))
                 .flatMap(answer -> answer);
     }
 
@@ -214,7 +214,7 @@ public final class Document
         List<String> below = names.subList(1, names.size());
         return updateKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Live.document(inside).updateAt(below, kind, mutators)));
+                field -> field.update(inside -> Casts.document(inside).updateAt(below, kind, mutators)));
     }
 
     Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<Object> mutators) {
@@ -225,7 +225,7 @@ public final class Document
         List<String> below = names.subList(1, names.size());
         return reduceKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Live.document(inside).reduceAt(below, kind, mutators)));
+                field -> field.update(inside -> Casts.document(inside).reduceAt(below, kind, mutators)));
     }
 
     Causal<DotMap<Field, KeyStore<FieldStore>>> removeAt(List<String> names, Set<Kind> kinds) {
@@ -236,7 +236,7 @@ public final class Document
         List<String> below = names.subList(1, names.size());
         return reduceKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Live.document(inside).removeAt(below, kinds)));
+                field -> field.update(inside -> Casts.document(inside).removeAt(below, kinds)));
     }
 
     /* returns the kinds of all fields with a name */

@@ -73,7 +73,7 @@ public final class Place {
         return document.readAt(
                         names.subList(0, names.size() - 1),
                         Kind.DOCUMENT,
-                        inside -> Live.document(inside).kindsOf(last))
+                        inside -> Casts.document(inside).kindsOf(last))
                 .orElse(Set.of());
     }
 
@@ -86,7 +86,7 @@ public final class Place {
     @SuppressWarnings("unchecked")
     public <V> Optional<V> value() {
         return document.readAt(names, Kind.REGISTER, register ->
-                        (Optional<V>) Live.register(register).value())
+                        (Optional<V>) Casts.register(register).value())
                 .flatMap(value -> value);
     }
 
@@ -99,7 +99,7 @@ public final class Place {
     @SuppressWarnings("unchecked")
     public <V> Set<V> values() {
         return document.readAt(names, Kind.MULTI_VALUE, register ->
-                        (Set<V>) Live.multiValue(register).value())
+                        (Set<V>) Casts.multiValue(register).value())
                 .orElse(Set.of());
     }
 
@@ -120,7 +120,7 @@ public final class Place {
      */
     public BigInteger bigCount() {
         return document.readAt(
-                        names, Kind.COUNTER, counter -> Live.counter(counter).bigValue())
+                        names, Kind.COUNTER, counter -> Casts.counter(counter).bigValue())
                 .orElse(BigInteger.ZERO);
     }
 
@@ -136,7 +136,7 @@ public final class Place {
                         names,
                         Kind.SET,
                         set -> Collections.unmodifiableSet(
-                                new LinkedHashSet<>((Set<E>) Live.set(set).elements())))
+                                new LinkedHashSet<>((Set<E>) Casts.set(set).elements())))
                 .orElse(Set.of());
     }
 
@@ -146,7 +146,7 @@ public final class Place {
      * @return whether it is present and on
      */
     public boolean isEnabled() {
-        return document.readAt(names, Kind.FLAG, flag -> Live.flag(flag).isEnabled())
+        return document.readAt(names, Kind.FLAG, flag -> Casts.flag(flag).isEnabled())
                 .orElse(false);
     }
 
@@ -156,7 +156,7 @@ public final class Place {
      * @return the current text, empty if it is absent
      */
     public String text() {
-        return document.readAt(names, Kind.TEXT, text -> Live.text(text).value())
+        return document.readAt(names, Kind.TEXT, text -> Casts.text(text).value())
                 .orElse("");
     }
 
@@ -169,7 +169,7 @@ public final class Place {
     @SuppressWarnings("unchecked")
     public <E> List<E> list() {
         return document.readAt(
-                        names, Kind.LIST, list -> (List<E>) Live.list(list).value())
+                        names, Kind.LIST, list -> (List<E>) Casts.list(list).value())
                 .orElse(List.of());
     }
 
@@ -182,7 +182,7 @@ public final class Place {
     @SuppressWarnings("unchecked")
     public <E> List<E> movableList() {
         return document.readAt(names, Kind.MOVABLE_LIST, list ->
-                        (List<E>) Live.movableList(list).value())
+                        (List<E>) Casts.movableList(list).value())
                 .orElse(List.of());
     }
 
@@ -193,7 +193,7 @@ public final class Place {
      */
     public List<Passage> passages() {
         return document.readAt(
-                        names, Kind.RICH_TEXT, text -> Live.richText(text).value())
+                        names, Kind.RICH_TEXT, text -> Casts.richText(text).value())
                 .orElse(List.of());
     }
 
@@ -206,7 +206,7 @@ public final class Place {
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assign(Object value) {
         Objects.requireNonNull(value, "value");
         return document.updateAt(
-                names, Kind.REGISTER, register -> Live.register(register).assign(value));
+                names, Kind.REGISTER, register -> Casts.register(register).assign(value));
     }
 
     /**
@@ -218,7 +218,7 @@ public final class Place {
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assignMultiValue(Object value) {
         Objects.requireNonNull(value, "value");
         return document.updateAt(
-                names, Kind.MULTI_VALUE, register -> Live.multiValue(register).assign(value));
+                names, Kind.MULTI_VALUE, register -> Casts.multiValue(register).assign(value));
     }
 
     /**
@@ -230,7 +230,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> increment(long amount) {
         return document.updateAt(
-                names, Kind.COUNTER, counter -> Live.counter(counter).increment(amount));
+                names, Kind.COUNTER, counter -> Casts.counter(counter).increment(amount));
     }
 
     /**
@@ -241,7 +241,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> add(Object element) {
         Objects.requireNonNull(element, "element");
-        return document.updateAt(names, Kind.SET, set -> Live.set(set).add(element));
+        return document.updateAt(names, Kind.SET, set -> Casts.set(set).add(element));
     }
 
     /**
@@ -252,7 +252,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> remove(Object element) {
         Objects.requireNonNull(element, "element");
-        return document.reduceAt(names, Kind.SET, set -> Live.set(set).remove(element));
+        return document.reduceAt(names, Kind.SET, set -> Casts.set(set).remove(element));
     }
 
     /**
@@ -261,7 +261,7 @@ public final class Place {
      * @return the delta
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> enable() {
-        return document.updateAt(names, Kind.FLAG, flag -> Live.flag(flag).enable());
+        return document.updateAt(names, Kind.FLAG, flag -> Casts.flag(flag).enable());
     }
 
     /**
@@ -270,7 +270,7 @@ public final class Place {
      * @return the delta, empty if the flag is off
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> disable() {
-        return document.reduceAt(names, Kind.FLAG, flag -> Live.flag(flag).disable());
+        return document.reduceAt(names, Kind.FLAG, flag -> Casts.flag(flag).disable());
     }
 
     /**
@@ -281,7 +281,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> updateText(Consumer<? super Text> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.TEXT, text -> changes.accept(Live.text(text)));
+        return document.updateAt(names, Kind.TEXT, text -> changes.accept(Casts.text(text)));
     }
 
     /**
@@ -294,7 +294,7 @@ public final class Place {
     @SuppressWarnings("unchecked")
     public <E> Causal<DotMap<Field, KeyStore<FieldStore>>> updateList(Consumer<? super Sequence<E>> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.LIST, list -> changes.accept((Sequence<E>) Live.list(list)));
+        return document.updateAt(names, Kind.LIST, list -> changes.accept((Sequence<E>) Casts.list(list)));
     }
 
     /**
@@ -308,7 +308,7 @@ public final class Place {
     public <E> Causal<DotMap<Field, KeyStore<FieldStore>>> updateMovableList(Consumer<? super MovableList<E>> changes) {
         Objects.requireNonNull(changes, "changes");
         return document.updateAt(
-                names, Kind.MOVABLE_LIST, list -> changes.accept((MovableList<E>) Live.movableList(list)));
+                names, Kind.MOVABLE_LIST, list -> changes.accept((MovableList<E>) Casts.movableList(list)));
     }
 
     /**
@@ -319,7 +319,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> updateRichText(Consumer<? super RichText> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.RICH_TEXT, text -> changes.accept(Live.richText(text)));
+        return document.updateAt(names, Kind.RICH_TEXT, text -> changes.accept(Casts.richText(text)));
     }
 
     /**

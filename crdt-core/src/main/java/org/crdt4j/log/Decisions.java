@@ -27,7 +27,7 @@ final class Decisions {
         private final LogEntry<Long> entry;
         private boolean decided;
         private boolean accepted;
-        private BigInteger left = BigInteger.ZERO;
+        private BigInteger remaining = BigInteger.ZERO;
 
         Row(LogEntry<Long> entry) {
             this.entry = entry;
@@ -38,10 +38,10 @@ final class Decisions {
             BigInteger rest = stock.add(BigInteger.valueOf(entry.item()));
             boolean suffices = rest.signum() >= 0;
             BigInteger now = suffices ? rest : stock;
-            boolean isSame = decided && accepted == suffices && left.equals(now);
+            boolean isSame = decided && accepted == suffices && remaining.equals(now);
             decided = true;
             accepted = suffices;
-            left = now;
+            remaining = now;
             return !isSame;
         }
 
@@ -67,18 +67,18 @@ final class Decisions {
 
     /** Returns the remaining stock. */
     BigInteger available() {
-        return rows.isEmpty() ? BigInteger.ZERO : rows.get(rows.size() - 1).left;
+        return rows.isEmpty() ? BigInteger.ZERO : rows.get(rows.size() - 1).remaining;
     }
 
     /**
      * Returns the stock available to an event with a given time. If there are events with the same time, returns the minimum, since the
      * event may come before, between or after them.
      */
-    BigInteger leftAt(HybridTimestamp time) {
+    BigInteger stockAt(HybridTimestamp time) {
         int before = count(time, false);
-        BigInteger least = before == 0 ? BigInteger.ZERO : rows.get(before - 1).left;
+        BigInteger least = before == 0 ? BigInteger.ZERO : rows.get(before - 1).remaining;
         for (Row row : rows.subList(before, count(time, true))) {
-            least = least.min(row.left);
+            least = least.min(row.remaining);
         }
         return least;
     }
@@ -114,7 +114,7 @@ final class Decisions {
 
     private Difference decideFrom(int first, int undecided) {
         Difference difference = new Difference(new ArrayList<>(), new ArrayList<>());
-        BigInteger stock = first == 0 ? BigInteger.ZERO : rows.get(first - 1).left;
+        BigInteger stock = first == 0 ? BigInteger.ZERO : rows.get(first - 1).remaining;
         int open = undecided;
         for (int index = first; index < rows.size(); index++) {
             Row row = rows.get(index);
@@ -130,7 +130,7 @@ final class Decisions {
             if (isSame && open == 0) {
                 break;
             }
-            stock = row.left;
+            stock = row.remaining;
         }
         return difference;
     }
@@ -161,7 +161,7 @@ final class Decisions {
     }
 
     /** Returns the stock that remained after each event, for checks. */
-    List<BigInteger> lefts() {
-        return rows.stream().map(row -> row.left).toList();
+    List<BigInteger> stocks() {
+        return rows.stream().map(row -> row.remaining).toList();
     }
 }

@@ -172,7 +172,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * @return whether the stock remaining at that time is sufficient
      */
     public boolean wouldAccept(long units, HybridTimestamp time) {
-        return decisions().leftAt(time).compareTo(BigInteger.valueOf(checked(units))) >= 0;
+        return decisions().stockAt(time).compareTo(BigInteger.valueOf(checked(units))) >= 0;
     }
 
     /**
@@ -430,7 +430,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     public void checkInvariants() {
         super.checkInvariants();
         Decisions rebuilt = Decisions.of(store().entries());
-        if (!rebuilt.lefts().equals(decisions().lefts())
+        if (!rebuilt.stocks().equals(decisions().stocks())
                 || !rebuilt.reservations().equals(value().reservations())) {
             throw new IllegalStateException("decided are " + value() + ", but should be " + rebuilt.reservations());
         }

@@ -23,7 +23,7 @@ final class ArrivalCheck<O> {
     private final Limits limits;
 
     /** The missing dependencies of the operation that was checked last. */
-    final MissingDependencies<O> lacking = new MissingDependencies<>();
+    final MissingDependencies<O> missing = new MissingDependencies<>();
 
     ArrivalCheck(Origin<O> self, Origins<O> origins, Buffer<O> buffer, Limits limits) {
         this.self = self;
@@ -57,7 +57,7 @@ final class ArrivalCheck<O> {
             throw unknownToItself(dot);
         }
         checkAhead(dot, origin, dot.counter());
-        lacking.clear();
+        missing.clear();
         buffer.countLookup();
         operation.dependencies().forEach((id, counter) -> checkDependency(dot, id, counter, fromStorage));
     }
@@ -66,26 +66,26 @@ final class ArrivalCheck<O> {
         if (id.equals(dot.replica())) {
             throw new CorruptDataException(dot + " depends on " + id + ":" + counter + ", of its own author");
         }
-        Origin<O> origin = addNeed(id, counter);
+        Origin<O> origin = addIfMissing(id, counter);
         if (!fromStorage && origin == self && counter > self.delivered) {
             throw unknownToItself(new Dot(id, counter));
         }
         checkAhead(dot, origin, counter);
     }
 
-    private Origin<O> addNeed(ReplicaId id, long counter) {
+    private Origin<O> addIfMissing(ReplicaId id, long counter) {
         Origin<O> origin = origins.get(id);
         buffer.countLookup();
         if (counter > origin.delivered) {
-            lacking.add(origin, counter);
+            missing.add(origin, counter);
         }
         return origin;
     }
 
     /* collects the missing dependencies of an operation that was accepted before */
-    void collectNeeds(Tagged<O> operation) {
-        lacking.clear();
-        operation.dependencies().forEach(this::addNeed);
+    void collectMissing(Tagged<O> operation) {
+        missing.clear();
+        operation.dependencies().forEach(this::addIfMissing);
     }
 
     private void checkAhead(Dot dot, Origin<O> origin, long counter) {
@@ -99,7 +99,7 @@ final class ArrivalCheck<O> {
 
     /* refuses a checked operation if it would have to wait and there is no room */
     void checkRoom(Origin<O> origin, Dot dot, int bytes) {
-        if (lacking.size() > 0 || origin.delivered < dot.counter() - 1) {
+        if (missing.size() > 0 || origin.delivered < dot.counter() - 1) {
             buffer.checkRoom(dot, bytes, limits);
         }
     }

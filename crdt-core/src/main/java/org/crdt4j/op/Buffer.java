@@ -27,10 +27,10 @@ final class Buffer<O> {
      * - in ready, if it lacks nothing;
      * - otherwise among the waiters of the origin of the first dot that it lacks; delivering that dot releases it.
      *
-     * A released operation proceeds to its next need, never back, and nothing is searched. No operation waits forever, since delivering a
-     * dot releases both kinds of operations that can wait for it. No operation is delivered too early, since a delivered dependency stays
-     * delivered, and an operation only gets into ready when it has no needs left. At most one operation of each origin is ready, so ready
-     * needs no limit. */
+     * A released operation proceeds to its next dependency, never back, and nothing is searched. No operation waits forever, since
+     * delivering a dot releases both kinds of operations that can wait for it. No operation is delivered too early, since a delivered
+     * dependency stays delivered, and an operation only gets into ready when it has no dependencies left. At most one operation of each
+     * origin is ready, so ready needs no limit. */
 
     private final Origins<O> origins;
     private final Queue<Origin<O>> ready = new ArrayDeque<>();
@@ -43,24 +43,24 @@ final class Buffer<O> {
         this.origins = origins;
     }
 
-    /* adds an operation that is not here yet; the caller may reuse lacking afterwards */
-    void add(Origin<O> origin, Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
+    /* adds an operation that is not here yet; the caller may reuse missing afterwards */
+    void add(Origin<O> origin, Tagged<O> operation, int bytes, MissingDependencies<O> missing) {
         pending++;
         pendingBytes += bytes;
         if (operation.dot().counter() == origin.delivered + 1) {
-            origin.come(operation, bytes, lacking);
+            origin.addNext(operation, bytes, missing);
             proceed(origin);
         } else {
-            origin.await(operation, bytes, lacking);
+            origin.addLater(operation, bytes, missing);
         }
     }
 
-    /* makes the next operation of an origin wait for the first of its needs that is missing */
+    /* makes the next operation of an origin wait for the first of its dependencies that is missing */
     private void proceed(Origin<O> origin) {
-        for (; origin.hasMoreNeeds(); origin.nextNeed()) {
+        for (; origin.hasMoreDependencies(); origin.nextDependency()) {
             lookups++;
-            Origin<O> needed = origins.at(origin.neededIndex());
-            if (needed.delivered < origin.neededCounter()) {
+            Origin<O> needed = origins.at(origin.dependencyIndex());
+            if (needed.delivered < origin.dependencyCounter()) {
                 origin.waitFor(needed);
                 return;
             }
@@ -82,20 +82,20 @@ final class Buffer<O> {
         pending--;
         pendingBytes -= origin.nextBytes;
         readyBytes -= origin.nextBytes;
-        origin.leave();
+        origin.dropNext();
         origin.delivered++;
-        goOn(origin);
+        continueAfter(origin);
         return operation;
     }
 
     /* continues after an operation of the origin was delivered */
-    private void goOn(Origin<O> origin) {
-        if (origin.comeFromWindow()) {
+    private void continueAfter(Origin<O> origin) {
+        if (origin.takeNextFromWindow()) {
             proceed(origin);
         }
-        for (Origin<O> freed = origin.freeWaiter(); freed != null; freed = origin.freeWaiter()) {
-            freed.nextNeed();
-            proceed(freed);
+        for (Origin<O> released = origin.releaseWaiter(); released != null; released = origin.releaseWaiter()) {
+            released.nextDependency();
+            proceed(released);
         }
     }
 
@@ -108,13 +108,13 @@ final class Buffer<O> {
                     awaited.add(origin.awaited);
                 }
                 count(origin.isReady ? origin.nextBytes : 0, origin.nextBytes);
-                origin.leave();
+                origin.dropNext();
             }
             origin.dropDelivered(dropped -> count(0, dropped.bytes));
         }
         ready.removeIf(origin -> !origin.isReady);
         awaited.forEach(other -> other.dropWaiters(origin -> origin.awaited != other));
-        raised.forEach(this::goOn);
+        raised.forEach(this::continueAfter);
     }
 
     private void count(int droppedReadyBytes, int droppedBytes) {

@@ -13,7 +13,7 @@ final class BufferInvariants<O> {
 
     private final Origins<O> origins;
     private final Queue<Origin<O>> ready;
-    private int came;
+    private int found;
     private int nexts;
     private int waiting;
     private long bytes;
@@ -27,38 +27,38 @@ final class BufferInvariants<O> {
     void check(int pending, long pendingBytes, long bytesThatAreReady) {
         origins.sorted().forEach(this::check);
         for (Origin<O> origin : ready) {
-            demand(origin.next != null && origin.isReady, origin.id + " has nothing that is ready");
+            require(origin.next != null && origin.isReady, origin.id + " has nothing that is ready");
             readyBytes += origin.nextBytes;
         }
-        demand(pending == came, pending + " operations are pending, but " + came + " are here");
-        demand(
+        require(pending == found, pending + " operations are pending, but " + found + " are here");
+        require(
                 nexts == waiting + ready.size(),
                 nexts + " operations come next, but " + waiting + " wait for others, and " + ready.size()
                         + " are ready");
-        demand(pendingBytes == bytes, pendingBytes + " bytes are pending, but " + bytes + " are here");
-        demand(
+        require(pendingBytes == bytes, pendingBytes + " bytes are pending, but " + bytes + " are here");
+        require(
                 bytesThatAreReady == readyBytes,
                 bytesThatAreReady + " bytes are ready, but " + readyBytes + " are here");
     }
 
     private void check(Origin<O> origin) {
-        demand(origins.at(origin.index) == origin, origin.id + " is not where it says");
+        require(origins.at(origin.index) == origin, origin.id + " is not where it says");
         origin.forEach(arrived -> {
-            came++;
+            found++;
             bytes += arrived.bytes;
             long counter = arrived.counter();
-            demand(counter > origin.delivered, origin.id + ":" + counter + " waits, but it was delivered");
-            demand(
+            require(counter > origin.delivered, origin.id + ":" + counter + " waits, but it was delivered");
+            require(
                     (counter == origin.delivered + 1) == (arrived.operation == origin.next),
                     origin.id + ":" + counter + " does not lie where it is looked for");
-            demand(
+            require(
                     origin.find(counter) == arrived.operation,
                     origin.id + ":" + counter + " is not found by its number");
         });
         if (origin.next != null) {
             nexts++;
-            demand(origin.isReady == !origin.hasMoreNeeds(), origin.id + " is ready, and lacks something");
-            demand(origin.isReady == (origin.awaited == null), origin.id + " has an inconsistent dependency");
+            require(origin.isReady == !origin.hasMoreDependencies(), origin.id + " is ready, and lacks something");
+            require(origin.isReady == (origin.awaited == null), origin.id + " has an inconsistent dependency");
             waiting += origin.awaited == null ? 0 : 1;
             checkWaiting(origin);
         }
@@ -67,14 +67,14 @@ final class BufferInvariants<O> {
     private void checkWaiting(Origin<O> origin) {
         if (origin.awaited != null) {
             Origin<O> awaited = Objects.requireNonNull(origin.awaited);
-            boolean inVain = origins.at(origin.neededIndex()) != awaited
-                    || awaited.delivered >= origin.neededCounter()
+            boolean isStuck = origins.at(origin.dependencyIndex()) != awaited
+                    || awaited.delivered >= origin.dependencyCounter()
                     || !awaited.isAwaitedBy(origin);
-            demand(!inVain, origin.id + " waits in vain for " + awaited.id);
+            require(!isStuck, origin.id + " waits in vain for " + awaited.id);
         }
     }
 
-    private static void demand(boolean condition, String otherwise) {
+    private static void require(boolean condition, String otherwise) {
         if (!condition) {
             throw new IllegalStateException(otherwise);
         }

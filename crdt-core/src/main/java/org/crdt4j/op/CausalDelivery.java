@@ -110,7 +110,7 @@ public final class CausalDelivery<O> {
         Tagged<O> operation = saved.operation();
         Origin<O> origin = origins.get(operation.dot().replica());
         if (!arrivalCheck.isKnown(origin, operation)) {
-            arrivalCheck.collectNeeds(operation);
+            arrivalCheck.collectMissing(operation);
             accept(origin, operation, saved.encodedBytes());
         }
     }
@@ -218,8 +218,8 @@ public final class CausalDelivery<O> {
     private void accept(Origin<O> origin, Tagged<O> operation, int bytes) {
         noteTime(operation.time());
         noteNamed(origin, operation.dot().counter());
-        arrivalCheck.lacking.forEach(this::noteNamed);
-        buffer.add(origin, operation, bytes, arrivalCheck.lacking);
+        arrivalCheck.missing.forEach(this::noteNamed);
+        buffer.add(origin, operation, bytes, arrivalCheck.missing);
     }
 
     private void noteTime(HybridTimestamp time) {

@@ -25,7 +25,7 @@ final class Gaps<O> {
         for (Origin<O> origin : origins.sorted()) {
             origin.forEach(arrived -> {
                 found.need(origin, arrived.counter() - 1);
-                arrived.forEachNeed(origins, found::need);
+                arrived.forEachDependency(origins, found::need);
             });
         }
         origins.sorted().forEach(found::find);

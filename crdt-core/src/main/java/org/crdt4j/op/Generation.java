@@ -66,7 +66,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     }
 
     /** Applies an operation that the delivery counts as delivered. */
-    void tookEffect(Logged<O> logged) {
+    void applyDelivered(Logged<O> logged) {
         note(logged.event());
         kept.addLast(logged);
         keptBytes += sizeOf(logged);
@@ -104,7 +104,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     }
 
     /* A log event depends on nothing and may have any time, so it might have needed metadata that a compaction has dropped. */
-    void checkStillWhole(ReplicaId origin) {
+    void checkNotCompacted(ReplicaId origin) {
         if (isCompacted && SourcePartition.isOriginOf(origin)) {
             throw new StaleReplicaException(
                     "an event of a log for an object that was compacted before it took any; keep what takes events in"
@@ -113,7 +113,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     }
 
     private boolean take(Logged<O> logged) {
-        checkStillWhole(logged.operation().dot().replica());
+        checkNotCompacted(logged.operation().dot().replica());
         if (!delivery.replay(logged.operation())) {
             return false;
         }
@@ -129,7 +129,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     private void deliver() {
         for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
-            tookEffect(Objects.requireNonNull(waiting.remove(next.dot())));
+            applyDelivered(Objects.requireNonNull(waiting.remove(next.dot())));
         }
     }
 

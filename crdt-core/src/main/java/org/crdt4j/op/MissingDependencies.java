@@ -11,8 +11,8 @@ import java.util.function.ObjLongConsumer;
  */
 final class MissingDependencies<O> {
 
-    /* A need is packed into one long: the index of its origin, followed by 40 bits for its number. If it does not fit, it takes two: the
-     * complement of the index, which is negative, and the number. */
+    /* A dependency is packed into one long: the index of its origin, followed by 40 bits for its number. If it does not fit, it takes two:
+     * the complement of the index, which is negative, and the number. */
 
     static final long[] NONE = {};
 
@@ -65,7 +65,7 @@ final class MissingDependencies<O> {
         return index <= MAX_INDEX && counter <= MAX_COUNTER;
     }
 
-    /* packs all needs, whose origins must be registered, and returns the end */
+    /* packs all dependencies, whose origins must be registered, and returns the end */
     int pack(long[] packed, int from) {
         int end = from;
         for (int at = 0; at < size; at++) {
@@ -88,7 +88,7 @@ final class MissingDependencies<O> {
         return packed[at] < 0 ? packed[at + 1] : packed[at] & MAX_COUNTER;
     }
 
-    /* returns the position of the next packed need */
+    /* returns the position of the next packed dependency */
     static int after(long[] packed, int at) {
         return packed[at] < 0 ? at + 2 : at + 1;
     }

@@ -156,7 +156,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         now.object.validate(operation);
         Dot event = replicaContext.nextDot();
         Logged<O> logged = new Logged<>(event, now.delivery.tag(operation, replicaContext::nextTimestamp));
-        return commit(logged, () -> now.tookEffect(logged));
+        return commit(logged, () -> now.applyDelivered(logged));
     }
 
     /**
@@ -235,7 +235,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
             return OperationLog.none(type.bottom());
         }
         Generation<T, O, S, C> now = present();
-        now.checkStillWhole(event.source().origin());
+        now.checkNotCompacted(event.source().origin());
         if (blank == null) {
             blank = type.create();
         }

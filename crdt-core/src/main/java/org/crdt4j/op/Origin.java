@@ -35,9 +35,9 @@ final class Origin<O> {
     Origin<O> awaited;
 
     private long awaitedCounter;
-    private long[] needs = MissingDependencies.NONE;
+    private long[] dependencies = MissingDependencies.NONE;
     private int cursor;
-    private int needsEnd;
+    private int dependenciesEnd;
 
     /** The origins whose next operation lacks one of this origin, ordered by the number of the missing one; null until there is one. */
     private @Nullable PriorityQueue<Origin<O>> waiters;
@@ -59,38 +59,38 @@ final class Origin<O> {
     }
 
     /* adds a new operation whose predecessor was not delivered */
-    void await(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
+    void addLater(Tagged<O> operation, int bytes, MissingDependencies<O> missing) {
         if (window == null) {
             window = new Window<>();
         }
-        window.add(operation, bytes, lacking);
+        window.add(operation, bytes, missing);
     }
 
     /* adds the next operation, which is new */
-    void come(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
-        long[] packed = lacking.size() == 0 ? MissingDependencies.NONE : new long[lacking.packedLength()];
-        lacking.pack(packed, 0);
-        comeNext(new Arrived<>(operation, bytes, packed, 0, packed.length));
+    void addNext(Tagged<O> operation, int bytes, MissingDependencies<O> missing) {
+        long[] packed = missing.size() == 0 ? MissingDependencies.NONE : new long[missing.packedLength()];
+        missing.pack(packed, 0);
+        setNext(new PendingOperation<>(operation, bytes, packed, 0, packed.length));
     }
 
-    private void comeNext(Arrived<O> arrived) {
+    private void setNext(PendingOperation<O> arrived) {
         next = arrived.operation;
         nextBytes = arrived.bytes;
-        needs = arrived.needs;
+        dependencies = arrived.dependencies;
         cursor = arrived.from;
-        needsEnd = arrived.end;
+        dependenciesEnd = arrived.end;
     }
 
     /* moves the next operation from the window if it has arrived, and returns whether it had; there must be no next operation yet */
-    boolean comeFromWindow() {
+    boolean takeNextFromWindow() {
         if (window == null) {
             return false;
         }
-        Arrived<O> arrived = window.take(delivered + 1);
+        PendingOperation<O> arrived = window.take(delivered + 1);
         if (arrived == null) {
             return false;
         }
-        comeNext(arrived);
+        setNext(arrived);
         forgetEmptyWindow();
         return true;
     }
@@ -102,35 +102,35 @@ final class Origin<O> {
     }
 
     /* drops the next operation; the lists in which it waits may still contain it */
-    void leave() {
+    void dropNext() {
         next = null;
         isReady = false;
         awaited = null;
-        needs = MissingDependencies.NONE;
+        dependencies = MissingDependencies.NONE;
         cursor = 0;
-        needsEnd = 0;
+        dependenciesEnd = 0;
     }
 
-    boolean hasMoreNeeds() {
-        return cursor < needsEnd;
+    boolean hasMoreDependencies() {
+        return cursor < dependenciesEnd;
     }
 
-    int neededIndex() {
-        return MissingDependencies.index(needs, cursor);
+    int dependencyIndex() {
+        return MissingDependencies.index(dependencies, cursor);
     }
 
-    long neededCounter() {
-        return MissingDependencies.counter(needs, cursor);
+    long dependencyCounter() {
+        return MissingDependencies.counter(dependencies, cursor);
     }
 
-    void nextNeed() {
-        cursor = MissingDependencies.after(needs, cursor);
+    void nextDependency() {
+        cursor = MissingDependencies.after(dependencies, cursor);
     }
 
-    /* makes the next operation wait for the need under the cursor, which belongs to another origin */
+    /* makes the next operation wait for the dependency under the cursor, which belongs to another origin */
     void waitFor(Origin<O> other) {
         awaited = other;
-        awaitedCounter = neededCounter();
+        awaitedCounter = dependencyCounter();
         if (other.waiters == null) {
             other.waiters = new PriorityQueue<>(4, (one, two) -> Long.compare(one.awaitedCounter, two.awaitedCounter));
         }
@@ -139,13 +139,13 @@ final class Origin<O> {
 
     /* removes and returns an origin that waited for an operation that was delivered; null if there is none */
     @Nullable
-    Origin<O> freeWaiter() {
+    Origin<O> releaseWaiter() {
         if (waiters == null || waiters.isEmpty() || waiters.element().awaitedCounter > delivered) {
             return null;
         }
-        Origin<O> freed = waiters.remove();
-        freed.awaited = null;
-        return freed;
+        Origin<O> released = waiters.remove();
+        released.awaited = null;
+        return released;
     }
 
     /* removes the origins that no longer wait here */
@@ -157,11 +157,11 @@ final class Origin<O> {
 
     /* returns whether another origin is among the waiters, with the right number */
     boolean isAwaitedBy(Origin<O> other) {
-        return waiters != null && waiters.contains(other) && other.awaitedCounter == other.neededCounter();
+        return waiters != null && waiters.contains(other) && other.awaitedCounter == other.dependencyCounter();
     }
 
     /* drops operations from the window that were delivered in another way */
-    void dropDelivered(Consumer<Arrived<O>> dropped) {
+    void dropDelivered(Consumer<PendingOperation<O>> dropped) {
         if (window != null) {
             window.dropUpTo(delivered, dropped);
             forgetEmptyWindow();
@@ -169,9 +169,9 @@ final class Origin<O> {
     }
 
     /* passes on all operations that have arrived and were not delivered, ascending */
-    void forEach(Consumer<Arrived<O>> action) {
+    void forEach(Consumer<PendingOperation<O>> action) {
         if (next != null) {
-            action.accept(new Arrived<>(next, nextBytes, needs, cursor, needsEnd));
+            action.accept(new PendingOperation<>(next, nextBytes, dependencies, cursor, dependenciesEnd));
         }
         if (window != null) {
             window.forEach(action);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class Page<O> {
 
     /* Parallel arrays, indexed by number: the operation, and the start of its entry in `entries`. Entries are in the order of arrival. An
-     * entry is one long with the size of the operation in the upper half and the length of its needs in the lower half, followed by the
-     * packed needs. Entries of removed operations stay until the whole page is dropped, since no number arrives twice. */
+     * entry is one long with the size of the operation in the upper half and the length of its dependencies in the lower half, followed by
+     * the packed dependencies. Entries of removed operations stay until the whole page is dropped, since no number arrives twice. */
 
     private static final int BITS = 6;
     private static final int SIZE = 1 << BITS;
@@ -50,8 +50,8 @@ final class Page<O> {
         return (here >>> counter & 1) == 0 ? null : operations[slot(counter)];
     }
 
-    void add(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
-        int length = lacking.packedLength();
+    void add(Tagged<O> operation, int bytes, MissingDependencies<O> missing) {
+        int length = missing.packedLength();
         if (end + 1 + length > entries.length) {
             grow(end + 1 + length);
         }
@@ -59,7 +59,7 @@ final class Page<O> {
         operations[slot] = operation;
         starts[slot] = end;
         entries[end] = (long) bytes << Integer.SIZE | length;
-        end = lacking.pack(entries, end + 1);
+        end = missing.pack(entries, end + 1);
         here |= 1L << slot;
     }
 
@@ -70,7 +70,7 @@ final class Page<O> {
 
     /* removes and returns the operation with a number, null if it is not here */
     @Nullable
-    Arrived<O> take(long counter) {
+    PendingOperation<O> take(long counter) {
         int slot = slot(counter);
         Tagged<O> operation = operations[slot];
         if (operation == null) {
@@ -80,10 +80,10 @@ final class Page<O> {
         return arrived(slot, operation);
     }
 
-    private Arrived<O> arrived(int slot, Tagged<O> operation) {
+    private PendingOperation<O> arrived(int slot, Tagged<O> operation) {
         int start = starts[slot];
         int bytes = (int) (entries[start] >>> Integer.SIZE);
-        return new Arrived<>(operation, bytes, entries, start + 1, start + 1 + (int) entries[start]);
+        return new PendingOperation<>(operation, bytes, entries, start + 1, start + 1 + (int) entries[start]);
     }
 
     private void remove(int slot) {
@@ -95,7 +95,7 @@ final class Page<O> {
         return here == 0;
     }
 
-    void dropUpTo(long counter, Consumer<Arrived<O>> dropped) {
+    void dropUpTo(long counter, Consumer<PendingOperation<O>> dropped) {
         forEach(arrived -> {
             if (arrived.counter() <= counter) {
                 remove(slot(arrived.counter()));
@@ -105,7 +105,7 @@ final class Page<O> {
     }
 
     /* passes on the operations, ascending */
-    void forEach(Consumer<Arrived<O>> action) {
+    void forEach(Consumer<PendingOperation<O>> action) {
         for (int slot = 0; slot < SIZE; slot++) {
             Tagged<O> operation = operations[slot];
             if (operation != null) {

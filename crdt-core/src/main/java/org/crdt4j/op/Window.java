@@ -54,7 +54,7 @@ final class Window<O> {
     }
 
     /* adds an operation that is not here yet */
-    void add(Tagged<O> operation, int bytes, MissingDependencies<O> lacking) {
+    void add(Tagged<O> operation, int bytes, MissingDependencies<O> missing) {
         long number = Page.number(operation.dot().counter());
         Page<O> page = page(number);
         if (page == null) {
@@ -65,7 +65,7 @@ final class Window<O> {
             }
             put(page);
         }
-        page.add(operation, bytes, lacking);
+        page.add(operation, bytes, missing);
     }
 
     private void put(Page<O> page) {
@@ -96,9 +96,9 @@ final class Window<O> {
 
     /* removes and returns the operation with a number, null if it is not here */
     @Nullable
-    Arrived<O> take(long counter) {
+    PendingOperation<O> take(long counter) {
         Page<O> page = page(Page.number(counter));
-        Arrived<O> taken = page == null ? null : page.take(counter);
+        PendingOperation<O> taken = page == null ? null : page.take(counter);
         if (page != null && taken != null) {
             removeIfEmpty(page);
         }
@@ -119,7 +119,7 @@ final class Window<O> {
     }
 
     /* drops all operations up to a number */
-    void dropUpTo(long counter, Consumer<Arrived<O>> dropped) {
+    void dropUpTo(long counter, Consumer<PendingOperation<O>> dropped) {
         for (Page<O> page : allPages()) {
             page.dropUpTo(counter, dropped);
             removeIfEmpty(page);
@@ -131,7 +131,7 @@ final class Window<O> {
     }
 
     /* passes on all operations, ascending */
-    void forEach(Consumer<Arrived<O>> action) {
+    void forEach(Consumer<PendingOperation<O>> action) {
         List<Page<O>> all = allPages();
         all.sort((one, two) -> Long.compare(one.number, two.number));
         all.forEach(page -> page.forEach(action));

@@ -65,7 +65,7 @@ class Branch<N, V> {
     record Before<N, V>(
             @Nullable Branch<N, V> parent,
             @Nullable V name,
-            @Nullable Placing placing) {}
+            @Nullable SiblingOrder order) {}
 
     /** A node; without a parent, only the id of a node that is not in the tree. */
     static final class Node<N, V> extends Branch<N, V> {
@@ -85,9 +85,9 @@ class Branch<N, V> {
         Node<N, V> next;
 
         @Nullable
-        Placing placing;
+        SiblingOrder order;
 
-        int mentions;
+        int references;
 
         @Nullable
         Before<N, V> noted;

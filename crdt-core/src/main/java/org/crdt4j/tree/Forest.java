@@ -28,32 +28,32 @@ final class Forest<N, V> {
     private final Branch<N, V> trash = new Branch<>();
     private final Map<N, Node<N, V>> nodes = new HashMap<>();
     private long ranks;
-    private @Nullable Changes<N, V> changes;
+    private @Nullable ChangeCollector<N, V> changes;
 
     /** An operation of the log with the data needed to undo it. */
     static final class Step<N, V> {
 
-        private final Logged<N, V> logged;
+        private final LoggedOperation<N, V> logged;
         private final Node<N, V> node;
         private final @Nullable Branch<N, V> target;
         private final @Nullable V name;
         private boolean isDone;
-        private final Placing placing;
+        private final SiblingOrder order;
         private boolean isPlaced;
         private @Nullable V oldName;
         private @Nullable Branch<N, V> oldParent;
         private @Nullable Node<N, V> oldNext;
-        private @Nullable Placing oldPlacing;
+        private @Nullable SiblingOrder oldOrder;
 
-        private Step(Logged<N, V> logged, Node<N, V> node, @Nullable Branch<N, V> target, @Nullable V name) {
+        private Step(LoggedOperation<N, V> logged, Node<N, V> node, @Nullable Branch<N, V> target, @Nullable V name) {
             this.logged = logged;
             this.node = node;
             this.target = target;
             this.name = name;
-            this.placing = Placing.by(logged.stamp());
+            this.order = SiblingOrder.by(logged.stamp());
         }
 
-        Logged<N, V> logged() {
+        LoggedOperation<N, V> logged() {
             return logged;
         }
     }
@@ -62,29 +62,29 @@ final class Forest<N, V> {
 
     /** Creates the nodes as they were before the log. */
     Forest(BaseTree<N, V> base) {
-        Deque<Branch<N, V>> way = new ArrayDeque<>();
+        Deque<Branch<N, V>> path = new ArrayDeque<>();
         Deque<Integer> left = new ArrayDeque<>();
         int tops = base.tops();
         for (BaseTree.Entry<N, V> entry : base.entries()) {
             while (!left.isEmpty() && left.element() == 0) {
                 left.pop();
-                way.pop();
+                path.pop();
             }
-            Branch<N, V> parent = way.isEmpty() ? (tops-- > 0 ? root : trash) : way.element();
+            Branch<N, V> parent = path.isEmpty() ? (tops-- > 0 ? root : trash) : path.element();
             Node<N, V> node = nodeOf(entry.id());
             node.name = entry.name();
-            node.placing = Placing.before(++ranks);
+            node.order = SiblingOrder.before(++ranks);
             parent.insert(node, null);
             if (!left.isEmpty()) {
                 left.push(left.pop() - 1);
             }
-            way.push(node);
+            path.push(node);
             left.push(entry.children());
         }
     }
 
     /** Sets where the changes of nodes are noted, or null to stop. */
-    void noteIn(@Nullable Changes<N, V> newChanges) {
+    void noteIn(@Nullable ChangeCollector<N, V> newChanges) {
         changes = newChanges;
     }
 
@@ -124,15 +124,15 @@ final class Forest<N, V> {
     }
 
     /** Returns the step of an operation, which has not been done yet. */
-    Step<N, V> stepOf(Logged<N, V> logged) {
+    Step<N, V> stepOf(LoggedOperation<N, V> logged) {
         TreeOperation<N, V> operation = logged.operation();
         Node<N, V> node = nodeOf(operation.node());
-        node.mentions++;
+        node.references++;
         if (operation instanceof Move<N, V> move) {
             Branch<N, V> target =
                     move.parent().isEmpty() ? root : nodeOf(move.parent().get());
             if (target instanceof Node<N, V> parent) {
-                parent.mentions++;
+                parent.references++;
             }
             return new Step<>(logged, node, target, move.name().orElse(null));
         }
@@ -165,9 +165,9 @@ final class Forest<N, V> {
         if (step.isPlaced) {
             step.oldParent = node.parent;
             step.oldNext = node.next;
-            step.oldPlacing = node.placing;
+            step.oldOrder = node.order;
             move(node, step.target, null);
-            node.placing = step.placing;
+            node.order = step.order;
         }
     }
 
@@ -181,7 +181,7 @@ final class Forest<N, V> {
         node.name = step.oldName;
         if (step.isPlaced) {
             move(node, step.oldParent, step.oldNext);
-            node.placing = step.oldPlacing;
+            node.order = step.oldOrder;
         }
         step.isDone = false;
     }
@@ -206,17 +206,17 @@ final class Forest<N, V> {
         step.oldName = null;
         step.oldParent = null;
         step.oldNext = null;
-        step.oldPlacing = null;
-        step.placing.settle(++ranks);
-        unmention(step.node);
+        step.oldOrder = null;
+        step.order.settle(++ranks);
+        release(step.node);
         if (step.logged.operation() instanceof Move<N, V> && step.target instanceof Node<N, V> parent) {
-            unmention(parent);
+            release(parent);
         }
     }
 
-    private void unmention(Node<N, V> node) {
-        node.mentions--;
-        if (node.mentions == 0 && node.parent == null) {
+    private void release(Node<N, V> node) {
+        node.references--;
+        if (node.references == 0 && node.parent == null) {
             nodes.remove(node.id);
         }
     }
@@ -255,7 +255,7 @@ final class Forest<N, V> {
     }
 
     /** Checks the nodes. The argument is the number of references to nodes from the log; a move below a node has two. */
-    void checkInvariants(long mentions) {
+    void checkInvariants(long references) {
         int[] placed = {0};
         for (Branch<N, V> top : List.of(root, trash)) {
             checkChildren(top);
@@ -268,16 +268,16 @@ final class Forest<N, V> {
         long parents = 0;
         for (Map.Entry<N, Node<N, V>> entry : nodes.entrySet()) {
             Node<N, V> node = entry.getValue();
-            known += node.mentions;
+            known += node.references;
             parents += node.parent == null ? 0 : 1;
             if (!node.id.equals(entry.getKey())
-                    || (node.parent == null && (node.mentions == 0 || node.first != null))) {
+                    || (node.parent == null && (node.references == 0 || node.first != null))) {
                 throw new IllegalStateException("node " + node.id + " is kept for nothing, or below nothing");
             }
         }
-        if (placed[0] != parents || known != mentions) {
+        if (placed[0] != parents || known != references) {
             throw new IllegalStateException(placed[0] + " nodes in the tree, " + parents + " with a parent; " + known
-                    + " mentions instead of " + mentions);
+                    + " references instead of " + references);
         }
     }
 
@@ -287,7 +287,7 @@ final class Forest<N, V> {
             if (child.parent != branch || child.previous != before || nodes.get(child.id) != child) {
                 throw new IllegalStateException("node " + child.id + " is not where its parent has it");
             }
-            if (before != null && !Placing.isAfter(child.placing, before.placing)) {
+            if (before != null && !SiblingOrder.isAfter(child.order, before.order)) {
                 throw new IllegalStateException("node " + child.id + " came before " + before.id);
             }
             before = child;

@@ -272,7 +272,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     public void effects(Collection<Tagged<TreeOperation<N, V>>> operations) {
         try {
             for (Tagged<TreeOperation<N, V>> each : operations) {
-                log.add(new Logged<>(new Stamp(each.time(), each.dot()), each.operation()));
+                log.add(new LoggedOperation<>(new Stamp(each.time(), each.dot()), each.operation()));
                 isCounted = false;
             }
         } finally {
@@ -314,7 +314,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     @Override
     public boolean join(TreeState<N, V> other) {
         isCounted = false;
-        if (!other.horizon().isAfter(log.horizon())) {
+        if (!other.truncation().isAfter(log.truncation())) {
             boolean isGrown = log.addAll(other);
             settleAndReport();
             return isGrown;
@@ -324,7 +324,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
             throw WireInput.corrupt("a part of a tree without the others");
         }
         List<TreeNode<N, V>> before = observer == null ? List.of() : value();
-        log.takeOver(joined);
+        log.replaceWith(joined);
         report(observer == null ? null : TreeChange.between(before, value()));
         return true;
     }

@@ -23,8 +23,8 @@ final class MoveLog<N, V> {
 
     private Forest<N, V> forest = new Forest<>();
     private List<Step<N, V>> steps = new ArrayList<>();
-    private List<Logged<N, V>> arrived = new ArrayList<>();
-    private Horizon horizon = Horizon.NONE;
+    private List<LoggedOperation<N, V>> arrived = new ArrayList<>();
+    private TruncationPoint truncation = TruncationPoint.NONE;
     private @Nullable BaseTree<N, V> base = BaseTree.empty();
     private @Nullable TreeState<N, V> state;
 
@@ -35,8 +35,8 @@ final class MoveLog<N, V> {
     }
 
     /** Adds an operation; refuses it if it is earlier than the truncated ones. */
-    void add(Logged<N, V> operation) {
-        if (!horizon.covers(operation.stamp())) {
+    void add(LoggedOperation<N, V> operation) {
+        if (!truncation.covers(operation.stamp())) {
             arrived.add(operation);
         }
     }
@@ -47,7 +47,7 @@ final class MoveLog<N, V> {
         if (arrived.isEmpty()) {
             return null;
         }
-        Changes<N, V> changes = new Changes<>(forest);
+        ChangeCollector<N, V> changes = new ChangeCollector<>(forest);
         forest.noteIn(changes);
         settle();
         forest.noteIn(null);
@@ -59,14 +59,14 @@ final class MoveLog<N, V> {
         if (arrived.isEmpty()) {
             return;
         }
-        List<Logged<N, V>> news = arrived;
+        List<LoggedOperation<N, V>> unseen = arrived;
         arrived = new ArrayList<>();
-        news.sort(null);
+        unseen.sort(null);
         state = null;
-        int from = indexOf(news.get(0).stamp());
+        int from = indexOf(unseen.get(0).stamp());
         List<Step<N, V>> after = from == steps.size() ? List.of() : undoFrom(from);
         int next = 0;
-        for (Logged<N, V> each : news) {
+        for (LoggedOperation<N, V> each : unseen) {
             while (next < after.size() && after.get(next).logged().compareTo(each) <= 0) {
                 redo(after.get(next++));
             }
@@ -121,12 +121,12 @@ final class MoveLog<N, V> {
         }
         if (count > 0) {
             Stamp cut = steps.get(count - 1).logged().stamp();
-            truncate(count, new Horizon(cut, horizon.dots().join(VersionVector.copyOf(dropped))));
+            truncate(count, new TruncationPoint(cut, truncation.dots().join(VersionVector.copyOf(dropped))));
         }
     }
 
     private boolean isNext(Dot dot, VersionVector stable, Map<ReplicaId, Long> dropped) {
-        long before = dropped.getOrDefault(dot.replica(), horizon.dots().get(dot.replica()));
+        long before = dropped.getOrDefault(dot.replica(), truncation.dots().get(dot.replica()));
         if (!stable.covers(dot) || dot.counter() != before + 1) {
             return false;
         }
@@ -134,11 +134,11 @@ final class MoveLog<N, V> {
         return true;
     }
 
-    private void truncate(int count, Horizon newHorizon) {
+    private void truncate(int count, TruncationPoint newTruncation) {
         List<Step<N, V>> dropped = steps.subList(0, count);
         dropped.forEach(forest::forget);
         dropped.clear();
-        horizon = newHorizon;
+        truncation = newTruncation;
         base = null;
         state = null;
     }
@@ -148,7 +148,7 @@ final class MoveLog<N, V> {
         TreeState<N, V> known = state;
         if (known == null) {
             known = new TreeState<>(
-                    horizon, base(), steps.stream().map(Step::logged).toList());
+                    truncation, base(), steps.stream().map(Step::logged).toList());
             state = known;
         }
         return known;
@@ -168,71 +168,71 @@ final class MoveLog<N, V> {
     /** Adds the operations of a state that was not truncated later than this log. Returns whether any of them was new. */
     boolean addAll(TreeState<N, V> other) {
         settle();
-        horizon.checkAfter(other.horizon());
-        List<Logged<N, V>> news = newsOf(other.log());
-        arrived.addAll(news);
-        return !news.isEmpty();
+        truncation.checkAfter(other.truncation());
+        List<LoggedOperation<N, V>> unseen = unseenOf(other.log());
+        arrived.addAll(unseen);
+        return !unseen.isEmpty();
     }
 
-    private List<Logged<N, V>> newsOf(List<Logged<N, V>> operations) {
-        List<Logged<N, V>> news = new ArrayList<>();
+    private List<LoggedOperation<N, V>> unseenOf(List<LoggedOperation<N, V>> operations) {
+        List<LoggedOperation<N, V>> unseen = new ArrayList<>();
         Set<Dot> names = new HashSet<>();
-        for (Logged<N, V> each : operations) {
-            if (horizon.covers(each.stamp())) {
+        for (LoggedOperation<N, V> each : operations) {
+            if (truncation.covers(each.stamp())) {
                 continue;
             }
             int index = indexOf(each.stamp());
-            Logged<N, V> mine = index < steps.size() ? steps.get(index).logged() : null;
+            LoggedOperation<N, V> mine = index < steps.size() ? steps.get(index).logged() : null;
             if (mine != null && mine.compareTo(each) == 0) {
                 TreeState.checkSame(mine, each);
             } else {
-                news.add(each);
+                unseen.add(each);
                 names.add(each.stamp().dot());
             }
         }
-        if (!news.isEmpty()) {
+        if (!unseen.isEmpty()) {
             for (Step<N, V> step : steps) {
                 if (names.contains(step.logged().stamp().dot())) {
                     throw TreeState.twice(step.logged().stamp().dot());
                 }
             }
         }
-        return news;
+        return unseen;
     }
 
     /** Replaces this log with a state that contains all of its operations and was truncated later. */
-    void takeOver(TreeState<N, V> joined) {
+    void replaceWith(TreeState<N, V> joined) {
         forest = new Forest<>(joined.base());
         steps = new ArrayList<>();
-        horizon = joined.horizon();
+        truncation = joined.truncation();
         base = joined.base();
         joined.log().forEach(each -> redo(forest.stepOf(each)));
         state = joined;
     }
 
-    Horizon horizon() {
-        return horizon;
+    TruncationPoint truncation() {
+        return truncation;
     }
 
     void checkInvariants() {
         settle();
-        long mentions = 0;
-        Stamp before = horizon.last();
+        long references = 0;
+        Stamp before = truncation.last();
         for (Step<N, V> step : steps) {
             Stamp stamp = step.logged().stamp();
             if ((before != null && before.compareTo(stamp) >= 0)
-                    || horizon.dots().covers(stamp.dot())) {
+                    || truncation.dots().covers(stamp.dot())) {
                 throw new IllegalStateException(stamp + " is in the log after " + before);
             }
             before = stamp;
-            mentions += step.logged().operation() instanceof TreeOperation.Move<N, V> move
+            references += step.logged().operation() instanceof TreeOperation.Move<N, V> move
                             && move.parent().isPresent()
                     ? 2
                     : 1;
         }
-        forest.checkInvariants(mentions);
+        forest.checkInvariants(references);
         MoveLog<N, V> again = new MoveLog<>();
-        again.takeOver(state());
+        again.replaceWith(state());
         if (!again.forest.snapshot().equals(forest.snapshot())) {
             throw new IllegalStateException("the tree is not what its operations make of the tree before them");
         }

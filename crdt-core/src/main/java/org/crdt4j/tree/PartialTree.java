@@ -14,14 +14,14 @@ import org.crdt4j.crdt.WireOutput;
  *
  * @param size the number of nodes in the tree
  * @param tops the number of nodes at the top
- * @param stretches the available ranges, without overlaps
+ * @param ranges the available ranges, without overlaps
  */
-record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entry<N, V>>> stretches) {
+record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entry<N, V>>> ranges) {
 
     static <N, V> PartialTree<N, V> of(int size, int tops, int from, List<BaseTree.Entry<N, V>> entries) {
-        TreeMap<Integer, List<BaseTree.Entry<N, V>>> stretches = new TreeMap<>();
-        stretches.put(from, entries);
-        return new PartialTree<>(size, tops, stretches);
+        TreeMap<Integer, List<BaseTree.Entry<N, V>>> ranges = new TreeMap<>();
+        ranges.put(from, entries);
+        return new PartialTree<>(size, tops, ranges);
     }
 
     static <N, V> PartialTree<N, V> of(BaseTree<N, V> tree) {
@@ -31,8 +31,8 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
     void write(WireOutput out) {
         out.writeCount(size);
         out.writeCount(tops);
-        out.writeSize(stretches.size());
-        stretches.forEach((from, entries) -> {
+        out.writeSize(ranges.size());
+        ranges.forEach((from, entries) -> {
             out.writeCount(from);
             out.writeSize(entries.size());
             BaseTree.write(entries, out);
@@ -42,7 +42,7 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
     static <N, V> PartialTree<N, V> read(WireInput in) {
         int size = BaseTree.count(in.readCount(), Integer.MAX_VALUE);
         int tops = BaseTree.count(in.readCount(), size);
-        TreeMap<Integer, List<BaseTree.Entry<N, V>>> stretches = new TreeMap<>();
+        TreeMap<Integer, List<BaseTree.Entry<N, V>>> ranges = new TreeMap<>();
         int end = 0;
         for (int left = in.readSize(); left > 0; left--) {
             int from = BaseTree.count(in.readCount(), size);
@@ -51,9 +51,9 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
                 throw WireInput.corrupt("a part of a tree that overlaps another, or is none");
             }
             end = from + length;
-            stretches.put(from, BaseTree.read(length, size - end, in));
+            ranges.put(from, BaseTree.read(length, size - end, in));
         }
-        return new PartialTree<>(size, tops, stretches);
+        return new PartialTree<>(size, tops, ranges);
     }
 
     /** Returns the nodes of both parts, whose ranges may overlap. */
@@ -62,8 +62,8 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
             throw WireInput.corrupt("parts of two trees as one");
         }
         TreeMap<Integer, List<BaseTree.Entry<N, V>>> joined = new TreeMap<>();
-        TreeMap<Integer, List<BaseTree.Entry<N, V>>> rest = new TreeMap<>(other.stretches);
-        stretches.forEach((from, entries) ->
+        TreeMap<Integer, List<BaseTree.Entry<N, V>>> rest = new TreeMap<>(other.ranges);
+        ranges.forEach((from, entries) ->
                 rest.merge(from, entries, (one, another) -> one.size() >= another.size() ? one : another));
         int end = 0;
         for (Map.Entry<Integer, List<BaseTree.Entry<N, V>>> each : rest.entrySet()) {
@@ -82,13 +82,13 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
     }
 
     private int count() {
-        return stretches.values().stream().mapToInt(List::size).sum();
+        return ranges.values().stream().mapToInt(List::size).sum();
     }
 
     /** Returns the tree, if all of its nodes are here. */
     BaseTree<N, V> whole() {
         List<BaseTree.Entry<N, V>> entries = new ArrayList<>(size);
-        stretches.values().forEach(entries::addAll);
+        ranges.values().forEach(entries::addAll);
         return BaseTree.checked(entries, tops);
     }
 
@@ -101,7 +101,7 @@ record PartialTree<N, V>(int size, int tops, TreeMap<Integer, List<BaseTree.Entr
         TreeMap<Integer, List<BaseTree.Entry<N, V>>> first = new TreeMap<>();
         TreeMap<Integer, List<BaseTree.Entry<N, V>>> last = new TreeMap<>();
         int left = middle;
-        for (Map.Entry<Integer, List<BaseTree.Entry<N, V>>> each : stretches.entrySet()) {
+        for (Map.Entry<Integer, List<BaseTree.Entry<N, V>>> each : ranges.entrySet()) {
             List<BaseTree.Entry<N, V>> entries = each.getValue();
             int cut = Math.min(left, entries.size());
             if (cut > 0) {

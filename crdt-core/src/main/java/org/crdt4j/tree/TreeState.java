@@ -36,28 +36,33 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
      *
      * A part of a large tree has an empty base, and its available nodes are in part. */
 
-    private static final TreeState<?, ?> BOTTOM = new TreeState<>(Horizon.NONE, BaseTree.empty(), List.of());
+    private static final TreeState<?, ?> BOTTOM = new TreeState<>(TruncationPoint.NONE, BaseTree.empty(), List.of());
 
-    private final Horizon horizon;
+    private final TruncationPoint truncation;
     private final BaseTree<N, V> base;
     private final @Nullable PartialTree<N, V> part;
-    private final List<Logged<N, V>> log;
+    private final List<LoggedOperation<N, V>> log;
 
-    TreeState(Horizon horizon, BaseTree<N, V> base, List<Logged<N, V>> log) {
-        this(horizon, base, null, log);
+    TreeState(TruncationPoint truncation, BaseTree<N, V> base, List<LoggedOperation<N, V>> log) {
+        this(truncation, base, null, log);
     }
 
-    private TreeState(Horizon horizon, BaseTree<N, V> base, @Nullable PartialTree<N, V> part, List<Logged<N, V>> log) {
-        this.horizon = horizon;
+    private TreeState(
+            TruncationPoint truncation,
+            BaseTree<N, V> base,
+            @Nullable PartialTree<N, V> part,
+            List<LoggedOperation<N, V>> log) {
+        this.truncation = truncation;
         this.base = base;
         this.part = part;
         this.log = List.copyOf(log);
     }
 
-    private static <N, V> TreeState<N, V> of(Horizon horizon, PartialTree<N, V> part, List<Logged<N, V>> log) {
+    private static <N, V> TreeState<N, V> of(
+            TruncationPoint truncation, PartialTree<N, V> part, List<LoggedOperation<N, V>> log) {
         return part.isWhole()
-                ? new TreeState<>(horizon, part.whole(), null, log)
-                : new TreeState<>(horizon, BaseTree.empty(), part, log);
+                ? new TreeState<>(truncation, part.whole(), null, log)
+                : new TreeState<>(truncation, BaseTree.empty(), part, log);
     }
 
     @SuppressWarnings("unchecked")
@@ -69,8 +74,8 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
         return new Format<>();
     }
 
-    Horizon horizon() {
-        return horizon;
+    TruncationPoint truncation() {
+        return truncation;
     }
 
     BaseTree<N, V> base() {
@@ -82,7 +87,7 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
         return part != null;
     }
 
-    List<Logged<N, V>> log() {
+    List<LoggedOperation<N, V>> log() {
         return log;
     }
 
@@ -97,42 +102,43 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
         if (other == this) {
             return this;
         }
-        boolean isLater = !other.horizon.isAfter(horizon);
+        boolean isLater = !other.truncation.isAfter(truncation);
         TreeState<N, V> later = isLater ? this : other;
         TreeState<N, V> earlier = isLater ? other : this;
-        later.horizon.checkAfter(earlier.horizon);
-        if (!later.horizon.isAfter(earlier.horizon)) {
+        later.truncation.checkAfter(earlier.truncation);
+        if (!later.truncation.isAfter(earlier.truncation)) {
             if (part != null && other.part != null) {
-                return of(horizon, part.join(other.part), merge(log, uncovered(other.log)));
+                return of(truncation, part.join(other.part), merge(log, uncovered(other.log)));
             }
             later = part == null ? this : other;
             earlier = part == null ? other : this;
         }
-        if (!later.horizon.isAfter(earlier.horizon) && earlier.part == null && !base.equals(other.base)) {
-            throw new StaleReplicaException("two trees were truncated at " + horizon.last()
+        if (!later.truncation.isAfter(earlier.truncation) && earlier.part == null && !base.equals(other.base)) {
+            throw new StaleReplicaException("two trees were truncated at " + truncation.last()
                     + " and differ: operations were declared stable that some replicas had not received");
         }
-        List<Logged<N, V>> merged = merge(later.log, later.uncovered(earlier.log));
+        List<LoggedOperation<N, V>> merged = merge(later.log, later.uncovered(earlier.log));
         return merged.size() == later.log.size()
                 ? later
-                : new TreeState<>(later.horizon, later.base, later.part, merged);
+                : new TreeState<>(later.truncation, later.base, later.part, merged);
     }
 
-    private List<Logged<N, V>> uncovered(List<Logged<N, V>> operations) {
-        List<Logged<N, V>> rest = new ArrayList<>();
-        for (Logged<N, V> each : operations) {
-            if (!horizon.covers(each.stamp())) {
+    private List<LoggedOperation<N, V>> uncovered(List<LoggedOperation<N, V>> operations) {
+        List<LoggedOperation<N, V>> rest = new ArrayList<>();
+        for (LoggedOperation<N, V> each : operations) {
+            if (!truncation.covers(each.stamp())) {
                 rest.add(each);
             }
         }
         return rest;
     }
 
-    private static <N, V> List<Logged<N, V>> merge(List<Logged<N, V>> one, List<Logged<N, V>> other) {
-        List<Logged<N, V>> merged = new ArrayList<>(one.size() + other.size());
+    private static <N, V> List<LoggedOperation<N, V>> merge(
+            List<LoggedOperation<N, V>> one, List<LoggedOperation<N, V>> other) {
+        List<LoggedOperation<N, V>> merged = new ArrayList<>(one.size() + other.size());
         Set<Dot> dots = new HashSet<>();
         int next = 0;
-        for (Logged<N, V> each : one) {
+        for (LoggedOperation<N, V> each : one) {
             while (next < other.size() && other.get(next).compareTo(each) < 0) {
                 merged.add(checked(other.get(next++), dots));
             }
@@ -147,14 +153,14 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
         return merged;
     }
 
-    private static <N, V> Logged<N, V> checked(Logged<N, V> each, Set<Dot> dots) {
+    private static <N, V> LoggedOperation<N, V> checked(LoggedOperation<N, V> each, Set<Dot> dots) {
         if (!dots.add(each.stamp().dot())) {
             throw twice(each.stamp().dot());
         }
         return each;
     }
 
-    static <N, V> void checkSame(Logged<N, V> one, Logged<N, V> other) {
+    static <N, V> void checkSame(LoggedOperation<N, V> one, LoggedOperation<N, V> other) {
         if (!one.operation().equals(other.operation())) {
             throw twice(one.stamp().dot());
         }
@@ -168,26 +174,26 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
 
     @Override
     public boolean isBottom() {
-        return horizon.last() == null && log.isEmpty();
+        return truncation.last() == null && log.isEmpty();
     }
 
     /** Separates the tree from the operations after it, and then halves each of these. */
     @Override
     public List<TreeState<N, V>> halves() {
-        int middle = horizon.last() == null ? log.size() / 2 : 0;
-        if (middle > 0 || (horizon.last() != null && !log.isEmpty())) {
+        int middle = truncation.last() == null ? log.size() / 2 : 0;
+        if (middle > 0 || (truncation.last() != null && !log.isEmpty())) {
             return List.of(
-                    new TreeState<>(horizon, base, part, log.subList(0, middle)),
-                    new TreeState<>(Horizon.NONE, BaseTree.empty(), null, log.subList(middle, log.size())));
+                    new TreeState<>(truncation, base, part, log.subList(0, middle)),
+                    new TreeState<>(TruncationPoint.NONE, BaseTree.empty(), null, log.subList(middle, log.size())));
         }
         PartialTree<N, V> nodes = part == null ? PartialTree.of(base) : part;
-        return nodes.halves().stream().map(half -> of(horizon, half, log)).toList();
+        return nodes.halves().stream().map(half -> of(truncation, half, log)).toList();
     }
 
     @Override
     public boolean equals(Object object) {
         return object instanceof TreeState<?, ?> other
-                && horizon.equals(other.horizon)
+                && truncation.equals(other.truncation)
                 && log.equals(other.log)
                 && base.equals(other.base)
                 && Objects.equals(part, other.part);
@@ -195,12 +201,12 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
 
     @Override
     public int hashCode() {
-        return Objects.hash(horizon, log);
+        return Objects.hash(truncation, log);
     }
 
     @Override
     public String toString() {
-        return "TreeState[" + base.entries().size() + " nodes up to " + horizon.last() + ", " + log.size()
+        return "TreeState[" + base.entries().size() + " nodes up to " + truncation.last() + ", " + log.size()
                 + " operations after]";
     }
 
@@ -214,14 +220,14 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
 
         @Override
         public void write(TreeState<N, V> state, WireOutput out) {
-            vector.write(state.horizon.dots(), out);
-            Stamp last = state.horizon.last();
+            vector.write(state.truncation.dots(), out);
+            Stamp last = state.truncation.last();
             if (last != null) {
                 write(last, out);
                 writeTree(state, out);
             }
             out.writeSize(state.log.size());
-            for (Logged<N, V> each : state.log) {
+            for (LoggedOperation<N, V> each : state.log) {
                 write(each.stamp(), out);
                 operation.write(each.operation(), out);
             }
@@ -252,38 +258,38 @@ public final class TreeState<N, V> implements Delta<TreeState<N, V>> {
         public TreeState<N, V> read(WireInput in) {
             VersionVector dots = vector.read(in);
             if (dots.isEmpty()) {
-                return new TreeState<>(Horizon.NONE, BaseTree.empty(), log(Horizon.NONE, in));
+                return new TreeState<>(TruncationPoint.NONE, BaseTree.empty(), log(TruncationPoint.NONE, in));
             }
             Stamp last = stamp(in);
             if (dots.get(last.dot().replica()) != last.dot().counter()) {
                 throw WireInput.corrupt(
                         "a tree truncated at " + last + ", which is not the last of its author in " + dots);
             }
-            Horizon horizon = new Horizon(last, dots);
+            TruncationPoint truncation = new TruncationPoint(last, dots);
             int size = in.readSize();
             long tops = in.readCount();
             if (size == 0 && tops == PART) {
                 PartialTree<N, V> part = PartialTree.read(in);
-                return of(horizon, part, log(horizon, in));
+                return of(truncation, part, log(truncation, in));
             }
             BaseTree<N, V> base = BaseTree.checked(BaseTree.read(size, 0, in), BaseTree.count(tops, size));
-            return new TreeState<>(horizon, base, log(horizon, in));
+            return new TreeState<>(truncation, base, log(truncation, in));
         }
 
-        private List<Logged<N, V>> log(Horizon horizon, WireInput in) {
+        private List<LoggedOperation<N, V>> log(TruncationPoint truncation, WireInput in) {
             int size = in.readSize();
-            List<Logged<N, V>> log = new ArrayList<>(size);
+            List<LoggedOperation<N, V>> log = new ArrayList<>(size);
             Set<Dot> names = new HashSet<>();
-            Stamp before = horizon.last();
+            Stamp before = truncation.last();
             for (int left = size; left > 0; left--) {
                 Stamp stamp = stamp(in);
                 if (before != null && before.compareTo(stamp) >= 0) {
                     throw WireInput.corrupt("operations that are not ascending");
                 }
-                if (horizon.dots().covers(stamp.dot()) || !names.add(stamp.dot())) {
+                if (truncation.dots().covers(stamp.dot()) || !names.add(stamp.dot())) {
                     throw WireInput.corrupt("operation " + stamp.dot() + " twice");
                 }
-                log.add(new Logged<>(stamp, operation.read(in)));
+                log.add(new LoggedOperation<>(stamp, operation.read(in)));
                 before = stamp;
             }
             return log;

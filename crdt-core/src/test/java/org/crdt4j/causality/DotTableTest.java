@@ -164,7 +164,7 @@ class DotTableTest {
     }
 
     @Test
-    void replicasBeyondThePalette_areKeptBeside() {
+    void replicasBeyondTheDictionary_areKeptAsObjects() {
         int many = DotColumn.MAX_REPLICAS + 10;
         Owner owner = new Owner();
         DotMap<Integer, DotSet> table = DotMap.<Integer, DotSet>empty().ownedBy(owner);

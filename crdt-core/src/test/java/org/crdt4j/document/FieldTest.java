@@ -124,7 +124,7 @@ class FieldTest {
         FieldObject<?, ?, ?> here = FieldObject.type(Kind.SET).create(DocumentTest.context(1));
         FieldObject<?, ?, ?> there = FieldObject.type(Kind.SET).create(DocumentTest.context(2));
         assertTrue(here.isVacant());
-        assertTrue(there.join(here.update(set -> Live.set(set).add("x"))));
+        assertTrue(there.join(here.update(set -> Casts.set(set).add("x"))));
         assertFalse(here.isVacant());
         assertEquals(Set.of("x"), there.value());
     }

@@ -292,6 +292,6 @@ class ReservationsTest {
         dublin.reserve(2, at(3));
         assertEquals(
                 List.of(BigInteger.valueOf(3), BigInteger.valueOf(3), BigInteger.ONE),
-                Decisions.of(dublin.state().store().entries()).lefts());
+                Decisions.of(dublin.state().store().entries()).stocks());
     }
 }

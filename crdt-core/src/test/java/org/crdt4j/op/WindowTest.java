@@ -38,33 +38,33 @@ final class WindowTest {
         }
         assertNull(window.find(counter));
         Tagged<String> operation = new Tagged<>("x", new Dot(A, counter), VersionVector.empty(), HybridTimestamp.ZERO);
-        window.add(operation, (int) (counter & 0xFFFF), needs(counter));
+        window.add(operation, (int) (counter & 0xFFFF), dependencies(counter));
         reference.put(counter, operation);
     }
 
     /* returns no need, one, or two, the last of which is too large to be packed into one number */
-    private MissingDependencies<String> needs(long counter) {
-        MissingDependencies<String> needs = new MissingDependencies<>();
+    private MissingDependencies<String> dependencies(long counter) {
+        MissingDependencies<String> dependencies = new MissingDependencies<>();
         for (long need = 0; need < counter % 3; need++) {
-            needs.add(
+            dependencies.add(
                     origins.register(origins.get(ReplicaId.of(100 + need))),
                     need == 0 ? 1 + (counter & 0xFF) : Long.MAX_VALUE - counter % 7);
         }
-        return needs;
+        return dependencies;
     }
 
     private void take(long counter) {
-        Arrived<String> arrived = window.take(counter);
+        PendingOperation<String> arrived = window.take(counter);
         assertNotNull(arrived);
         assertSame(reference.remove(counter), arrived.operation);
         assertEquals((int) (counter & 0xFFFF), arrived.bytes);
         List<Long> found = new ArrayList<>();
-        arrived.forEachNeed(origins, (origin, number) -> {
+        arrived.forEachDependency(origins, (origin, number) -> {
             assertEquals(100 + found.size(), origin.id.id());
             found.add(number);
         });
         List<Long> expected = new ArrayList<>();
-        needs(counter).forEach((origin, number) -> expected.add(number));
+        dependencies(counter).forEach((origin, number) -> expected.add(number));
         assertEquals(expected, found);
         assertNull(window.find(counter));
         assertNull(window.take(counter));

@@ -4,7 +4,7 @@ package org.crdt4j.codec.kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import java.lang.reflect.Type;
-import org.crdt4j.internal.Fitting;
+import org.crdt4j.internal.CollectionConverter;
 import org.jspecify.annotations.Nullable;
 
 /** A range of a message from which Kryo reads primitives; everything else is read by the codec. */
@@ -26,7 +26,7 @@ final class StrictInput extends Input {
         Object value = nested.read(position(), position() + length);
         setPosition(position() + length);
         if (value != null && !type.isInstance(value)) {
-            value = Fitting.to(declared, type, value);
+            value = CollectionConverter.to(declared, type, value);
             if (!type.isInstance(value)) {
                 throw new KryoException(value.getClass().getName() + " in a field of type " + type.getName());
             }

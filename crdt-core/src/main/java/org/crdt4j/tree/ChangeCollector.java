@@ -14,7 +14,7 @@ import org.crdt4j.tree.TreeChange.Renamed;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the changes of a sequence of steps, in both directions, into one report. */
-final class Changes<N, V> {
+final class ChangeCollector<N, V> {
 
     /* Most steps that a late operation undoes are redone with the same result. So the steps only note the previous state of a node, in the
      * node itself, and only the notes that differ from the final state are kept. A node without a note has the same parent and name as
@@ -29,14 +29,14 @@ final class Changes<N, V> {
     private final List<Renamed<N, V>> renamed = new ArrayList<>();
     private final List<TreeNode<N, V>> removed = new ArrayList<>();
 
-    Changes(Forest<N, V> forest) {
+    ChangeCollector(Forest<N, V> forest) {
         this.forest = forest;
     }
 
     /** Notes the state of a node before it changes. */
     void note(Node<N, V> node) {
         if (node.noted == null) {
-            node.noted = new Before<>(node.parent, node.name, node.placing);
+            node.noted = new Before<>(node.parent, node.name, node.order);
             noted.add(node);
         }
     }
@@ -44,7 +44,7 @@ final class Changes<N, V> {
     /** Returns the report; null if there is no visible change. */
     @Nullable
     TreeChange<N, V> report() {
-        noted.removeIf(Changes::isAsBefore);
+        noted.removeIf(ChangeCollector::isAsBefore);
         for (Node<N, V> node : noted) {
             boolean was = wasVisible(node);
             boolean is = node.parent != null && forest.isVisible(node);
@@ -65,7 +65,7 @@ final class Changes<N, V> {
         Before<N, V> before = node.noted;
         boolean isSame = before != null
                 && before.parent() == node.parent
-                && before.placing() == node.placing
+                && before.order() == node.order
                 && Objects.equals(before.name(), node.name);
         if (isSame) {
             node.noted = null;
@@ -84,14 +84,14 @@ final class Changes<N, V> {
 
     private boolean isReordered(Node<N, V> node) {
         Branch<N, V> parent = node.parent;
-        if (parent == null || placingBefore(node) == node.placing) {
+        if (parent == null || orderBefore(node) == node.order) {
             return false;
         }
         boolean[] isReordered = {false};
         parent.forEachChild(sibling -> {
             if (sibling != node && parentBefore(sibling) == parent) {
-                boolean wasAfter = Placing.isAfter(placingBefore(node), placingBefore(sibling));
-                isReordered[0] |= wasAfter != Placing.isAfter(node.placing, sibling.placing);
+                boolean wasAfter = SiblingOrder.isAfter(orderBefore(node), orderBefore(sibling));
+                isReordered[0] |= wasAfter != SiblingOrder.isAfter(node.order, sibling.order);
             }
         });
         return isReordered[0];
@@ -101,8 +101,8 @@ final class Changes<N, V> {
         return node.noted == null ? node.parent : node.noted.parent();
     }
 
-    private @Nullable Placing placingBefore(Node<N, V> node) {
-        return node.noted == null ? node.placing : node.noted.placing();
+    private @Nullable SiblingOrder orderBefore(Node<N, V> node) {
+        return node.noted == null ? node.order : node.noted.order();
     }
 
     private boolean wasVisibleOrRoot(@Nullable Branch<N, V> branch) {
@@ -110,30 +110,30 @@ final class Changes<N, V> {
     }
 
     private boolean wasVisible(Node<N, V> node) {
-        List<Node<N, V>> way = new ArrayList<>();
+        List<Node<N, V>> path = new ArrayList<>();
         Branch<N, V> at = node;
         Boolean known = null;
         while (known == null && at instanceof Node<N, V> below) {
             known = visibleBefore.get(below);
             if (known == null) {
-                way.add(below);
+                path.add(below);
                 at = parentBefore(below);
             }
         }
         boolean visible = known != null ? known : at == forest.root();
-        way.forEach(each -> visibleBefore.put(each, visible));
+        path.forEach(each -> visibleBefore.put(each, visible));
         return visible;
     }
 
     /* adds a node with the nodes below it that were added together with it */
     private void addAdded(Node<N, V> top) {
-        List<Node<N, V>> pile = new ArrayList<>(List.of(top));
-        while (!pile.isEmpty()) {
-            Node<N, V> node = pile.remove(pile.size() - 1);
+        List<Node<N, V>> stack = new ArrayList<>(List.of(top));
+        while (!stack.isEmpty()) {
+            Node<N, V> node = stack.remove(stack.size() - 1);
             added.add(forest.view(node));
             node.forEachChild(child -> {
                 if (!wasVisible(child)) {
-                    pile.add(child);
+                    stack.add(child);
                 }
             });
         }
@@ -141,9 +141,9 @@ final class Changes<N, V> {
 
     /* adds a removed node with the nodes below it that were removed together with it; those with a note are handled separately */
     private void addRemoved(Node<N, V> top) {
-        List<Node<N, V>> pile = new ArrayList<>(List.of(top));
-        while (!pile.isEmpty()) {
-            Node<N, V> node = pile.remove(pile.size() - 1);
+        List<Node<N, V>> stack = new ArrayList<>(List.of(top));
+        while (!stack.isEmpty()) {
+            Node<N, V> node = stack.remove(stack.size() - 1);
             Before<N, V> before = node.noted;
             removed.add(
                     before == null
@@ -152,7 +152,7 @@ final class Changes<N, V> {
                                     node.id, Forest.idOf(before.parent()), Optional.ofNullable(before.name())));
             node.forEachChild(child -> {
                 if (child.noted == null) {
-                    pile.add(child);
+                    stack.add(child);
                 }
             });
         }

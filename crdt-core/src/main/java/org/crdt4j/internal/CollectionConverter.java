@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Converts a collection to the class declared by a component or a field. All lists, sets and maps are stored alike and decoded as general
  * ones, which have to be converted to an {@code ArrayList} or a {@code SortedSet}, for instance.
  */
-public final class Fitting {
+public final class CollectionConverter {
 
-    private Fitting() {}
+    private CollectionConverter() {}
 
     /**
      * Converts a value to a declared type.

@@ -9,22 +9,22 @@ import org.crdt4j.crdt.Tagged;
  *
  * @param <O> the operations
  */
-final class Arrived<O> {
+final class PendingOperation<O> {
 
     final Tagged<O> operation;
     /** The bytes that it counts towards the limit. */
     final int bytes;
 
     /** The dependencies that were missing when it arrived, except those found to be delivered since; packed into a part of an array. */
-    final long[] needs;
+    final long[] dependencies;
 
     final int from;
     final int end;
 
-    Arrived(Tagged<O> operation, int bytes, long[] needs, int from, int end) {
+    PendingOperation(Tagged<O> operation, int bytes, long[] dependencies, int from, int end) {
         this.operation = operation;
         this.bytes = bytes;
-        this.needs = needs;
+        this.dependencies = dependencies;
         this.from = from;
         this.end = end;
     }
@@ -34,9 +34,11 @@ final class Arrived<O> {
     }
 
     /* passes on the dependencies that are not known to be delivered */
-    void forEachNeed(Origins<O> origins, ObjLongConsumer<Origin<O>> action) {
-        for (int at = from; at < end; at = MissingDependencies.after(needs, at)) {
-            action.accept(origins.at(MissingDependencies.index(needs, at)), MissingDependencies.counter(needs, at));
+    void forEachDependency(Origins<O> origins, ObjLongConsumer<Origin<O>> action) {
+        for (int at = from; at < end; at = MissingDependencies.after(dependencies, at)) {
+            action.accept(
+                    origins.at(MissingDependencies.index(dependencies, at)),
+                    MissingDependencies.counter(dependencies, at));
         }
     }
 }

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param last the last truncated operation; null if there is none
  * @param dots all truncated operations
  */
-record Horizon(@Nullable Stamp last, VersionVector dots) {
+record TruncationPoint(@Nullable Stamp last, VersionVector dots) {
 
-    static final Horizon NONE = new Horizon(null, VersionVector.empty());
+    static final TruncationPoint NONE = new TruncationPoint(null, VersionVector.empty());
 
-    /** Returns whether this horizon is after another one. */
-    boolean isAfter(Horizon other) {
+    /** Returns whether this point is after another one. */
+    boolean isAfter(TruncationPoint other) {
         return last != null && (other.last == null || last.compareTo(other.last) > 0);
     }
 
@@ -37,8 +37,8 @@ record Horizon(@Nullable Stamp last, VersionVector dots) {
         return isKnown;
     }
 
-    /** Refuses a horizon that cannot precede this one in the same history. */
-    void checkAfter(Horizon earlier) {
+    /** Refuses a point that cannot precede this one in the same history. */
+    void checkAfter(TruncationPoint earlier) {
         boolean isSame = !isAfter(earlier);
         if (isSame ? !dots.equals(earlier.dots) : !dots.covers(earlier.dots)) {
             throw new StaleReplicaException("of two states one was truncated at " + last + " with " + dots

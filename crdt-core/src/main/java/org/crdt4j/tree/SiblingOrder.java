@@ -4,24 +4,24 @@ package org.crdt4j.tree;
 import org.jspecify.annotations.Nullable;
 
 /** The operation that placed a node below its parent, which determines its place among its siblings. */
-final class Placing implements Comparable<Placing> {
+final class SiblingOrder implements Comparable<SiblingOrder> {
 
     /* For an operation in the log, this is its stamp. Operations before the log only have a rank. */
 
     private @Nullable Stamp stamp;
     private long rank;
 
-    private Placing(@Nullable Stamp stamp, long rank) {
+    private SiblingOrder(@Nullable Stamp stamp, long rank) {
         this.stamp = stamp;
         this.rank = rank;
     }
 
-    static Placing by(Stamp stamp) {
-        return new Placing(stamp, 0);
+    static SiblingOrder by(Stamp stamp) {
+        return new SiblingOrder(stamp, 0);
     }
 
-    static Placing before(long rank) {
-        return new Placing(null, rank);
+    static SiblingOrder before(long rank) {
+        return new SiblingOrder(null, rank);
     }
 
     /** Replaces the stamp when the operation is dropped from the log. Ranks ascend in the order of the operations. */
@@ -30,12 +30,12 @@ final class Placing implements Comparable<Placing> {
         rank = newRank;
     }
 
-    static boolean isAfter(@Nullable Placing one, @Nullable Placing other) {
+    static boolean isAfter(@Nullable SiblingOrder one, @Nullable SiblingOrder other) {
         return one != null && other != null && one.compareTo(other) > 0;
     }
 
     @Override
-    public int compareTo(Placing other) {
+    public int compareTo(SiblingOrder other) {
         if (stamp == null) {
             return other.stamp == null ? Long.compare(rank, other.rank) : -1;
         }

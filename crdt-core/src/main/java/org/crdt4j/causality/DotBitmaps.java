@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.crdt4j.internal.Numbering;
 
 /** The dots in the rows of a column as bitmaps: one bit for each event of a replica whose events are dense enough. */
-final class LiveDots {
+final class DotBitmaps {
 
     /* The events of one replica are usually dense. Where they are not, there is no bitmap and no dot is found. */
 
@@ -16,18 +16,18 @@ final class LiveDots {
     private final long[] least;
     private final long[][] bits;
 
-    private LiveDots(Numbering<ReplicaId> dictionary, long[] least, long[][] bits) {
+    private DotBitmaps(Numbering<ReplicaId> dictionary, long[] least, long[][] bits) {
         this.dictionary = dictionary;
         this.least = least;
         this.bits = bits;
     }
 
     /** Creates an empty set of dots. */
-    LiveDots() {
+    DotBitmaps() {
         this(new Numbering<>(), new long[0], new long[0][]);
     }
 
-    static LiveDots of(DotColumn<?> column, int rows) {
+    static DotBitmaps of(DotColumn<?> column, int rows) {
         Numbering<ReplicaId> dictionary = column.dictionary();
         long[] least = new long[dictionary.size()];
         long[] greatest = new long[dictionary.size()];
@@ -40,7 +40,7 @@ final class LiveDots {
                 greatest[origin] = Math.max(greatest[origin], counter);
             }
         }
-        LiveDots live = new LiveDots(dictionary, least, bitmaps(least, greatest, rows));
+        DotBitmaps live = new DotBitmaps(dictionary, least, bitmaps(least, greatest, rows));
         for (int row = 0; row < rows; row++) {
             long counter = column.counter(row);
             if (counter != 0) {

@@ -12,9 +12,9 @@ import org.crdt4j.sequence.Text;
 import org.crdt4j.set.AddWinsSet;
 
 /** Casts the live object of a field to the type that belongs to its kind. */
-final class Live {
+final class Casts {
 
-    private Live() {}
+    private Casts() {}
 
     @SuppressWarnings("unchecked")
     static LastWriterWinsRegister<Object> register(Object live) {
