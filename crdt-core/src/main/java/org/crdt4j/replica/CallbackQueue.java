@@ -6,22 +6,20 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls application code in order, one call at a time, never under the replica's lock, and only after the change is durable. Thread-safe, except
- * for {@link #takeNews}.
+ * Calls application code in order, one call at a time, never under the replica's lock, and only after the change is durable. A subclass
+ * decides on which thread. Thread-safe, except for {@link #takeNews}.
  */
-final class CallbackQueue {
+abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
-    /* The thread that made a change makes the resulting calls, unless another thread is already making calls. Calls that other threads add in the
-     * meantime go to an executor: immediately if the replica has one, otherwise after a while. So no thread works for others for long. A writer
-     * blocks when too many calls are queued; a thread that receives messages never does. */
+    /* One thread at a time is delivering, from begin until poll finds nothing for it. A writer blocks when too many calls are queued; a thread
+     * that receives messages never does. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
@@ -29,86 +27,66 @@ final class CallbackQueue {
     private static final int FULL = 10 * ROOM;
     private static final int CALLS_OF_A_TASK = 100;
     private static final long PATIENCE_NANOS = 1_000_000_000;
-    private static final long HELP_NANOS = 100_000_000;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition moved = lock.newCondition();
-
-    /* returned by poll when the queue is empty */
-    private static final Runnable END = CallbackQueue::callNothing;
-
-    /* The thread that is making the calls. Read without a lock: a thread only checks whether it is itself. */
-    private @Nullable Thread calling;
+    /* returned by poll instead of a merged call, which is made under the replica's lock */
+    private static final Runnable MERGED = CallbackQueue::callNothing;
 
     /** A list of only this queue, so that a change that affects no other queue allocates none. */
     final List<CallbackQueue> alone = List.of(this);
 
+    final ReentrantLock lock = new ReentrantLock();
+    private final Condition moved = lock.newCondition();
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final BooleanSupplier isKept;
-    private final LongSupplier ticker;
-    private final Callers callers;
-    private final Merged merged;
+
+    /* The thread that is making the calls. Read without a lock: a thread checks whether it is itself, or takes it as a hint. */
+    private @Nullable Thread calling;
 
     /* written under the lock */
     private volatile long added;
     private volatile long taken;
+    private volatile boolean late;
+    private boolean delivering;
+    private int waiting;
 
     /* the number of added calls whose changes are durable; used by the calling thread */
     private volatile long kept;
-    private int writersWaiting;
-    private boolean delivering;
-    private volatile boolean late;
 
     /* guarded by the replica's lock */
     private boolean hasNews;
 
-    /** The threads that may make the calls. */
-    interface Callers {
-
-        /** Returns the executor for all calls of a change; null for the thread that made or received it. */
-        @Nullable
-        Consumer<Runnable> instead(boolean fromPeer);
-
-        /** Returns the executor that immediately takes over calls added by other threads; null if the same thread continues for a while. */
-        @Nullable
-        Consumer<Runnable> next();
-
-        /** Returns the executor that takes over after that while. */
-        Consumer<Runnable> spare();
-    }
-
-    /** The merged calls, which are made after all others. */
-    interface Merged {
-
-        Merged NOTHING = new Merged() {
-            @Override
-            public boolean isEmpty() {
-                return true;
-            }
-
-            @Override
-            public @Nullable Runnable next() {
-                return null;
-            }
-        };
-
-        boolean isEmpty();
-
-        /** Takes the replica's lock. */
-        @Nullable
-        Runnable next();
-    }
-
-    /** Creates a queue. The first argument makes the changes of all added calls durable; if it fails, the calls are not made. */
-    CallbackQueue(BooleanSupplier isKept, LongSupplier ticker, Callers callers, Merged merged) {
+    /** Creates a queue. The argument makes the changes of all added calls durable; if it fails, the calls are not made. */
+    CallbackQueue(BooleanSupplier isKept) {
         this.isKept = isKept;
-        this.ticker = ticker;
-        this.callers = callers;
-        this.merged = merged;
     }
+
+    /** Ensures that all added calls are made, by any thread. The caller must not hold the replica's lock. */
+    abstract void deliver(boolean fromPeer);
+
+    /** Returns the executor for the calls that no writer makes. */
+    abstract Executor executor();
+
+    /** Returns the number of the first call that the delivering thread must not make. Called under the lock. */
+    long limit() {
+        return added;
+    }
+
+    /** Whether the delivering thread is to make a merged call once the queue is empty. Called under the lock. */
+    boolean hasMerged() {
+        return false;
+    }
+
+    /** Returns the next merged call, if there is one. */
+    @Nullable
+    Runnable nextMerged() {
+        return null;
+    }
+
+    /** Called under the lock when a thread has stopped delivering. */
+    void stopped() {}
 
     /** Adds a call. Callers hold the replica's lock. */
-    void add(Runnable call) {
+    final void add(Runnable call) {
         hasNews = true;
         lock.lock();
         try {
@@ -121,11 +99,11 @@ final class CallbackQueue {
     }
 
     /** Records that there are merged calls. Callers hold the replica's lock. */
-    void noteMerged() {
+    final void noteMerged() {
         hasNews = true;
     }
 
-    /** Whether there is something new to {@link #deliver} since the previous call. Callers hold the replica's lock. */
+    /** Whether there are new calls since the previous call; the thread must then {@link #deliver}. Callers hold the replica's lock. */
     boolean takeNews() {
         boolean had = hasNews;
         hasNews = false;
@@ -133,106 +111,111 @@ final class CallbackQueue {
     }
 
     /** Whether the queue is full because the application does not keep up. */
-    boolean isFull() {
+    final boolean isFull() {
         return late || added - taken >= FULL;
     }
 
-    int size() {
+    final int size() {
         return (int) (added - taken);
     }
 
-    /** Ensures that all added calls are made, by any thread. The caller must not hold the replica's lock. */
-    void deliver(boolean fromPeer) {
-        long own;
+    final long added() {
+        return added;
+    }
+
+    final long taken() {
+        return taken;
+    }
+
+    final @Nullable Thread calling() {
+        return calling;
+    }
+
+    final boolean isCalling() {
+        return calling == Thread.currentThread();
+    }
+
+    /** Called under the lock. */
+    final boolean isDelivering() {
+        return delivering;
+    }
+
+    /** Makes the current thread the delivering one, unless there is one. Called under the lock. */
+    final boolean begin() {
+        if (delivering) {
+            return false;
+        }
+        delivering = true;
+        return true;
+    }
+
+    /** Like {@link #begin}, if there are calls to make. A writer that finds another thread delivering waits for room in the queue. */
+    final boolean beginIfDue(boolean fromPeer) {
         lock.lock();
         try {
-            if (delivering) {
-                if (!fromPeer && !isCalling()) {
-                    awaitRoom();
-                }
-                return;
+            if (delivering && !fromPeer && !isCalling()) {
+                awaitRoom();
+                return false;
             }
-            if (queue.isEmpty() && merged.isEmpty()) {
-                return;
-            }
-            delivering = true;
-            own = added;
+            return (taken < limit() || hasMerged()) && begin();
         } finally {
             lock.unlock();
-        }
-        Consumer<Runnable> executor = callers.instead(fromPeer);
-        if (executor == null) {
-            call(own);
-        } else {
-            hand(executor);
         }
     }
 
     /* the wait is bounded: the called code may be waiting for this thread, which would deadlock */
     private void awaitRoom() {
         long left = PATIENCE_NANOS;
-        writersWaiting++;
+        waiting++;
         try {
-            while (queue.size() > ROOM && !late && merged.isEmpty() && left > 0) {
+            while (queue.size() > ROOM && !late && !isMerging() && left > 0) {
                 left = moved.awaitNanos(left);
             }
             if (left <= 0) {
                 late = true;
                 moved.signalAll();
             }
-        } catch (
-                InterruptedException
-                        interruption) { // the change is already made, so the interrupt is left to the caller
-            Thread.currentThread().interrupt();
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt(); // the change is already made, so this is left to the caller
         } finally {
-            writersWaiting--;
+            waiting--;
         }
     }
 
-    /* runs on a thread that has added some of the calls */
-    private void call(long own) {
-        calling = Thread.currentThread();
-        boolean helping = false;
-        long since = 0;
-        for (Runnable next = next(); next != null; next = next()) {
-            make(next);
-            if (taken < own) {
-                continue;
-            }
-            Consumer<Runnable> executor = callers.next();
-            if (executor == null && helping && ticker.getAsLong() - since > HELP_NANOS) {
-                executor = callers.spare();
-            } else if (!helping) {
-                helping = true;
-                since = ticker.getAsLong();
-            }
-            if (executor != null && hasMore()) {
-                hand(executor);
-                return;
-            }
-        }
+    /** Whether new changes are merged instead of queued. */
+    boolean isMerging() {
+        return false;
     }
 
-    /* runs on an executor, which may have other tasks too */
-    private void callSome() {
+    /** Makes the next call on the delivering thread. Returns false if there is none; the thread has then stopped delivering. */
+    final boolean callNext() {
         calling = Thread.currentThread();
-        for (int calls = 0; calls < CALLS_OF_A_TASK; calls++) {
-            Runnable next = next();
+        while (true) {
+            Runnable next = poll();
             if (next == null) {
-                return;
+                return false;
             }
-            make(next);
+            boolean isMerged = next == MERGED;
+            next = isMerged ? nextMerged() : next;
+            if (next != null && (isMerged ? isKept.getAsBoolean() : isTakenKept())) {
+                make(next);
+                return true;
+            }
         }
-        Consumer<Runnable> executor = callers.next();
-        hand(executor == null ? callers.spare() : executor);
     }
 
-    private void hand(Consumer<Runnable> executor) {
+    /** Passes the delivery from the current thread to an executor. */
+    final void hand(Executor executor) {
         calling = null;
         try {
-            executor.accept(this::callSome);
+            executor.execute(this::callSome);
         } catch (RuntimeException | Error refusal) { // the next change retries
-            end();
+            lock.lock();
+            try {
+                stop();
+            } finally {
+                lock.unlock();
+            }
             LOGGER.log(
                     Level.WARNING,
                     "the executor for listeners refuses to call them: " + size() + " calls wait",
@@ -240,13 +223,14 @@ final class CallbackQueue {
         }
     }
 
-    private void end() {
-        lock.lock();
-        try {
-            delivering = false;
-        } finally {
-            lock.unlock();
+    /* runs on an executor, which may have other tasks too */
+    private void callSome() {
+        for (int calls = 0; calls < CALLS_OF_A_TASK; calls++) {
+            if (!callNext()) {
+                return;
+            }
         }
+        hand(executor());
     }
 
     private static void callNothing() {}
@@ -265,11 +249,11 @@ final class CallbackQueue {
      * @return whether they were made in time
      * @throws InterruptedException if the thread was interrupted
      */
-    boolean awaitCalls(long nanos) throws InterruptedException {
+    final boolean awaitCalls(long nanos) throws InterruptedException {
         deliver(false);
         long left = nanos;
         lock.lock();
-        writersWaiting++;
+        waiting++;
         try {
             long own = added;
             /* a call is taken only after the previous one was made */
@@ -278,33 +262,8 @@ final class CallbackQueue {
             }
             return left > 0;
         } finally {
-            writersWaiting--;
+            waiting--;
             lock.unlock();
-        }
-    }
-
-    private boolean isCalling() {
-        return calling == Thread.currentThread();
-    }
-
-    private boolean hasMore() {
-        return size() > 0 || !merged.isEmpty();
-    }
-
-    /* returns null if nothing is left; the next change then starts delivery again */
-    private @Nullable Runnable next() {
-        while (true) {
-            Runnable next = poll();
-            if (next == END) {
-                return null;
-            }
-            boolean isQueued = next != null;
-            if (!isQueued) {
-                next = merged.next();
-            }
-            if (next != null && (isQueued ? isTakenKept() : isKept.getAsBoolean())) {
-                return next;
-            }
         }
     }
 
@@ -321,26 +280,34 @@ final class CallbackQueue {
         return isKeptNow;
     }
 
-    /* returns null if only merged calls are left, END if none are */
     private @Nullable Runnable poll() {
         lock.lock();
         try {
-            Runnable next = queue.poll();
-            if (next != null) {
+            Runnable next = null;
+            if (taken < limit()) {
+                next = queue.remove();
                 long before = taken;
                 taken = before + 1;
-            } else if (merged.isEmpty()) {
-                calling = null;
-                delivering = false;
-                late = false;
-                next = END;
+            } else if (hasMerged()) {
+                next = MERGED;
+            } else {
+                stop();
             }
-            if (writersWaiting > 0 && queue.size() <= ROOM) {
+            if (waiting > 0 && queue.size() <= ROOM) {
                 moved.signalAll();
             }
             return next;
         } finally {
             lock.unlock();
         }
+    }
+
+    private void stop() {
+        calling = null;
+        delivering = false;
+        if (late && queue.isEmpty()) {
+            late = false;
+        }
+        stopped();
     }
 }

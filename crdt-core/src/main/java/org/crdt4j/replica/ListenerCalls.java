@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Controls which threads call the listeners of a replica, and shows whether they keep up. Thread-safe.
  *
  * <ul>
- * <li>A local change: the thread that makes it, before the mutator returns. If another thread is calling listeners at that moment, the mutator does not wait
- * for it.
+ * <li>A local change: the thread that makes it, before the mutator returns. If listeners of earlier changes are still running and do not return
+ * quickly, the mutator does not wait, and the node's thread or the JDK's common pool makes the call. A writer never runs those of another one.
  * <li>A change from a peer: the thread that calls {@link Replica#receive}. A GossipNode uses a separate thread, so that no listener blocks the network.
  *   <li>With a {@link ReplicaBuilder#listenerExecutor}: that executor, for all changes.
  * </ul>
@@ -33,9 +32,9 @@ public final class ListenerCalls {
 
     private final BooleanSupplier isKept;
     private final LongSupplier ticker;
-    private final Consumer<Runnable> spare;
-    private final @Nullable Consumer<Runnable> all;
-    private final AtomicReference<@Nullable Consumer<Runnable>> network = new AtomicReference<>();
+    private final Executor spare;
+    private final @Nullable Executor all;
+    private final AtomicReference<@Nullable Executor> network = new AtomicReference<>();
 
     /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners */
     private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
@@ -46,8 +45,8 @@ public final class ListenerCalls {
     ListenerCalls(BooleanSupplier isKept, LongSupplier ticker, Executor spare, @Nullable Executor all) {
         this.isKept = isKept;
         this.ticker = ticker;
-        this.spare = spare::execute;
-        this.all = all == null ? null : all::execute;
+        this.spare = spare;
+        this.all = all;
     }
 
     /**
@@ -59,11 +58,11 @@ public final class ListenerCalls {
      */
     public Subscription forPeersBy(Executor executor) {
         Objects.requireNonNull(executor, "executor");
-        Consumer<Runnable> added = task -> {
+        Executor added = task -> {
             try {
                 executor.execute(task);
             } catch (RejectedExecutionException closed) {
-                spare.accept(task);
+                spare.execute(task);
             }
         };
         network.set(added);
@@ -124,15 +123,15 @@ public final class ListenerCalls {
         }
     }
 
-    CallbackQueue forListeners(CallbackQueue.Merged rest) {
-        CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForListeners(), rest);
+    CallbackQueue forListeners(ListenerQueue.Merged rest) {
+        CallbackQueue callbacks = new ListenerQueue(isKept, new ForListeners(), rest);
         ofListeners = callbacks;
         queues.add(callbacks);
         return callbacks;
     }
 
     CallbackQueue forSink() {
-        CallbackQueue callbacks = new CallbackQueue(isKept, ticker, new ForSinks(), CallbackQueue.Merged.NOTHING);
+        CallbackQueue callbacks = new SinkQueue(isKept, ticker, spare, () -> network.get() != null);
         queues.add(0, callbacks);
         return callbacks;
     }
@@ -158,39 +157,20 @@ public final class ListenerCalls {
         return news;
     }
 
-    private final class ForListeners implements CallbackQueue.Callers {
+    private final class ForListeners implements ListenerQueue.Executors {
 
         @Override
-        public @Nullable Consumer<Runnable> instead(boolean fromPeer) {
+        public @Nullable Executor instead(boolean fromPeer) {
             return all != null || !fromPeer ? all : network.get();
         }
 
         @Override
-        public @Nullable Consumer<Runnable> next() {
+        public @Nullable Executor given() {
             return all != null ? all : network.get();
         }
 
         @Override
-        public Consumer<Runnable> spare() {
-            return spare;
-        }
-    }
-
-    /* a push must not wait for listeners, nor the network for a sink */
-    private final class ForSinks implements CallbackQueue.Callers {
-
-        @Override
-        public @Nullable Consumer<Runnable> instead(boolean fromPeer) {
-            return fromPeer && network.get() != null ? spare : null;
-        }
-
-        @Override
-        public @Nullable Consumer<Runnable> next() {
-            return null;
-        }
-
-        @Override
-        public Consumer<Runnable> spare() {
+        public Executor spare() {
             return spare;
         }
     }

@@ -62,7 +62,7 @@ final class Listeners {
     }
 
     /* the merged changes, which are delivered after all single ones */
-    private final class Rest implements CallbackQueue.Merged {
+    private final class Rest implements ListenerQueue.Merged {
 
         @Override
         public boolean isEmpty() {

@@ -480,10 +480,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** Closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
-        replicaLock.close(() -> {
-            waiters.wakeAll();
-            journal.close();
-        });
+        replicaLock.close(waiters::wakeAll);
     }
 
     /** Returns the state, for tests. */

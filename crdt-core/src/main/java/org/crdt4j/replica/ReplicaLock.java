@@ -2,6 +2,8 @@
 package org.crdt4j.replica;
 
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.crdt4j.replica.journal.Journal;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ final class ReplicaLock {
     final ListenerCalls calls;
     private final String name;
     private final Journal journal;
+    private final Lock closing = new ReentrantLock();
 
     /* The thread that holds the lock. Written under the lock; read without it, since a thread only checks whether it is itself. */
     private @Nullable Thread inside;
@@ -97,13 +100,23 @@ final class ReplicaLock {
         }
     }
 
-    void close(Runnable closing) {
+    /** Refuses further changes, runs an action under the lock, and closes the storage. Returns when that is closed, by any thread. */
+    void close(Runnable last) {
         synchronized (lock) {
             checkNotWithin();
-            if (!closed) {
+        }
+        closing.lock(); // not the monitor: a virtual thread that waits for the disk would pin its carrier
+        try {
+            synchronized (lock) {
+                if (closed) {
+                    return;
+                }
                 closed = true;
-                closing.run();
+                last.run();
             }
+            journal.close();
+        } finally {
+            closing.unlock();
         }
     }
 

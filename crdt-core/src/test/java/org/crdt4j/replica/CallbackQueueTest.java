@@ -9,9 +9,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CallbackQueueTest {
@@ -19,41 +19,61 @@ class CallbackQueueTest {
     private final Deque<Runnable> spare = new ArrayDeque<>();
     private final Deque<Runnable> network = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
-    private final Callers callers = new Callers();
+    private Executor node;
     private long now;
-    private final CallbackQueue callbacks =
-            new CallbackQueue(() -> true, () -> now, callers, CallbackQueue.Merged.NOTHING);
+    private final CallbackQueue callbacks = new ListenerQueue(() -> true, new Executors(), new NothingMerged());
 
-    private final class Callers implements CallbackQueue.Callers {
-
-        @Nullable
-        Consumer<Runnable> node;
+    private final class Executors implements ListenerQueue.Executors {
 
         @Override
-        public @Nullable Consumer<Runnable> instead(boolean fromPeer) {
+        public Executor instead(boolean fromPeer) {
             return fromPeer ? node : null;
         }
 
         @Override
-        public @Nullable Consumer<Runnable> next() {
+        public Executor given() {
             return node;
         }
 
         @Override
-        public Consumer<Runnable> spare() {
+        public Executor spare() {
             return spare::add;
         }
     }
 
-    private void add(String call) {
-        callbacks.add(() -> told.add(call));
+    private static final class NothingMerged implements ListenerQueue.Merged {
+
+        @Override
+        public boolean isEmpty() {
+            return true;
+        }
+
+        @Override
+        public Runnable next() {
+            return null;
+        }
+    }
+
+    private void change(boolean fromPeer, Runnable... calls) {
+        List.of(calls).forEach(callbacks::add);
+        assertTrue(callbacks.takeNews());
+        callbacks.deliver(fromPeer);
+    }
+
+    private Runnable tell(String call) {
+        return () -> told.add(call);
+    }
+
+    /* returns when a change by another thread has returned */
+    private void changeElsewhere(Runnable call) {
+        CompletableFuture.runAsync(() -> change(false, call), task -> new Thread(task).start())
+                .join();
     }
 
     @Test
     void callsThatAnotherThreadMakes_canBeWaitedFor() throws InterruptedException {
-        callers.node = network::add;
-        add("first");
-        callbacks.deliver(true);
+        node = network::add;
+        change(true, tell("first"));
         assertFalse(callbacks.awaitCalls(1));
         network.remove().run();
         assertTrue(callbacks.awaitCalls(1));
@@ -61,72 +81,72 @@ class CallbackQueueTest {
     }
 
     @Test
-    void calls_areMadeInOrder() {
-        add("first");
-        add("second");
-        callbacks.deliver(false);
-        callbacks.deliver(false);
-        assertEquals(List.of("first", "second"), told);
-    }
-
-    @Test
-    void callThatACallAdds_comesAfterAllThatWereThere() {
-        callbacks.add(() -> {
-            add("third");
-            callbacks.deliver(false);
+    void callThatACallAdds_comesAfterAllThatWereThere_andBeforeTheWriterReturns() {
+        Runnable first = () -> {
+            change(false, tell("third"));
             told.add("first");
-        });
-        add("second");
-        callbacks.deliver(false);
+        };
+        change(false, first, tell("second"));
         assertEquals(List.of("first", "second", "third"), told);
     }
 
     @Test
     void error_reachesNoCallerAndStopsNothing() {
-        callbacks.add(() -> {
+        Runnable failing = () -> {
             throw new AssertionError("on purpose");
-        });
-        add("second");
-        callbacks.deliver(false);
+        };
+        change(false, failing, tell("second"));
         assertEquals(List.of("second"), told);
     }
 
     @Test
     void changeOfAPeer_isToldByTheExecutorOfTheNetwork() {
-        callers.node = network::add;
-        add("first");
-        callbacks.deliver(true);
-        add("second");
-        callbacks.deliver(false);
+        node = network::add;
+        change(true, tell("first"));
+        change(false, tell("second"));
         assertEquals(List.of(), told, "the second one has to wait for the first");
         network.remove().run();
         assertEquals(List.of("first", "second"), told);
-        add("third");
-        callbacks.deliver(false);
+        change(false, tell("third"));
         assertEquals(List.of("first", "second", "third"), told);
         assertTrue(network.isEmpty());
     }
 
     @Test
-    void writer_leavesWhatOthersAddMeanwhileToTheNetworksExecutor() {
-        callers.node = network::add;
-        callbacks.add(() -> add("of another thread"));
-        callbacks.deliver(false);
+    void writer_leavesTheCallsOfAnotherWriterToTheNetworksExecutor() {
+        node = network::add;
+        change(false, () -> changeElsewhere(tell("of another thread")));
         assertEquals(List.of(), told);
         network.remove().run();
         assertEquals(List.of("of another thread"), told);
     }
 
     @Test
-    void writerWithoutAnExecutor_worksForOthersForAMomentOnly() {
+    void writerWithoutANode_neitherWaitsForABlockedListenerNorRunsThatOfAnotherWriter() {
+        change(false, () -> {
+            changeElsewhere(tell("second"));
+            changeElsewhere(tell("third"));
+            change(false, tell("fourth"));
+        });
+        assertEquals(List.of(), told);
+        spare.remove().run();
+        assertEquals(List.of("second", "third", "fourth"), told);
+        change(false, tell("fifth"));
+        assertEquals(4, told.size());
+        assertTrue(spare.isEmpty());
+    }
+
+    @Test
+    void writer_callsASinkForOthersForAMomentOnly() {
+        CallbackQueue sink = new SinkQueue(() -> true, () -> now, spare::add, () -> false);
         Runnable[] endless = new Runnable[1];
         endless[0] = () -> {
             now += 60_000_000;
             told.add("call");
-            callbacks.add(endless[0]);
+            sink.add(endless[0]);
         };
-        callbacks.add(endless[0]);
-        callbacks.deliver(false);
+        sink.add(endless[0]);
+        sink.deliver(false);
         assertEquals(3, told.size(), "its own one, and 100 ms of others");
         assertEquals(1, spare.size());
         spare.remove().run();
@@ -136,26 +156,23 @@ class CallbackQueueTest {
 
     @Test
     void executorThatRefuses_isTriedAgainWithTheNextChange() {
-        callers.node = task -> {
+        node = task -> {
             throw new RejectedExecutionException("on purpose");
         };
-        add("first");
-        callbacks.deliver(true);
+        change(true, tell("first"));
         assertEquals(List.of(), told);
-        callers.node = network::add;
-        add("second");
-        callbacks.deliver(true);
+        node = network::add;
+        change(true, tell("second"));
         network.remove().run();
         assertEquals(List.of("first", "second"), told);
     }
 
     @Test
     void outboxOfAnApplicationThatDoesNotKeepUp_isFull() {
-        callers.node = network::add;
+        node = network::add;
         for (int call = 0; call < 10_000; call++) {
             assertFalse(callbacks.isFull());
-            add("call");
-            callbacks.deliver(true);
+            change(true, tell("call"));
         }
         assertTrue(callbacks.isFull());
         while (!network.isEmpty()) {

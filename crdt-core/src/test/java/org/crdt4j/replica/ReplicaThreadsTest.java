@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -330,5 +333,46 @@ class ReplicaThreadsTest {
         go.countDown();
         first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertEquals(List.of(BigInteger.ONE, BigInteger.TWO), heard);
+    }
+
+    @Test
+    void writer_neverRunsTheListenerOfAnotherWriter() throws Exception {
+        Map<String, Thread> writers = new ConcurrentHashMap<>();
+        Map<Thread, Set<String>> called = new ConcurrentHashMap<>();
+        CountDownLatch calls = new CountDownLatch(WRITERS * ROUNDS);
+        eu.onChange("", change -> {
+            called.computeIfAbsent(Thread.currentThread(), thread -> new HashSet<>())
+                    .add(change.name());
+            calls.countDown();
+        });
+        CyclicBarrier start = new CyclicBarrier(WRITERS);
+        List<Callable<Void>> tasks = new ArrayList<>();
+        for (int writer = 0; writer < WRITERS; writer++) {
+            String name = "counter" + writer;
+            tasks.add(() -> {
+                writers.put(name, Thread.currentThread());
+                start.await();
+                for (int round = 0; round < ROUNDS; round++) {
+                    eu.counter(name).increment();
+                }
+                return null;
+            });
+        }
+        together(tasks);
+        assertTrue(calls.await(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        writers.forEach((name, thread) -> assertEquals(Set.of(name), called.getOrDefault(thread, Set.of(name))));
+    }
+
+    @Test
+    void closingTheStorage_holdsNoLockOfTheReplica() {
+        SpoilableStorage disk = new SpoilableStorage();
+        Replica replica = Replica.builder("eu").storage(disk).open();
+        List<VersionVector> read = new ArrayList<>();
+        disk.closing = () -> read.add(CompletableFuture.supplyAsync(replica::version, threads)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join());
+        replica.close();
+        replica.close();
+        assertEquals(List.of(VersionVector.empty()), read);
     }
 }

@@ -14,6 +14,7 @@ final class SpoilableStorage implements Storage {
     boolean full;
     boolean closed;
     Runnable replacing = () -> {};
+    Runnable closing = () -> {};
 
     SpoilableStorage copy() {
         SpoilableStorage copy = new SpoilableStorage();
@@ -55,6 +56,7 @@ final class SpoilableStorage implements Storage {
 
     @Override
     public void close() {
+        closing.run();
         closed = true;
     }
 }
