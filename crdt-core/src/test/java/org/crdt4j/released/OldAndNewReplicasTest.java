@@ -4,6 +4,8 @@ package org.crdt4j.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.util.List;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +83,19 @@ final class OldAndNewReplicasTest {
         today.add("set", "last");
         Conversation.between(old, today);
         assertSame();
+    }
+
+    @Test
+    void audit_isIgnoredByTheOldOne_andFindsNoDifferenceInAnyType() {
+        old.changeEveryType("eu");
+        today.changeEveryType("us");
+        Conversation.between(old, today);
+        Replica auditor = EveryType.replica("auditor").open();
+        old.everything().forEach(auditor::receive);
+        assertEquals(List.of(), today.receive(auditor.digest()), "the versions are equal");
+        byte[] audit = auditor.audit().orElseThrow();
+        assertEquals(List.of(), old.receive(audit));
+        assertEquals(List.of(), today.receive(audit));
     }
 
     private void assertSame() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,6 +35,8 @@ final class Driver {
     /** The pause after a failure that could recur at once. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    private static final int DIGESTS_PER_AUDIT = 16;
+
     private final NodeSetup setup;
     private final long origin;
     private final Counters counters = new Counters();
@@ -42,6 +45,8 @@ final class Driver {
     private final NodeRecorder recorder;
     private final List<NodeListener> listeners;
     private final ListenerThread listenerThread;
+    private final PushFeed pushes;
+    private final AtomicLong digests = new AtomicLong();
     private final SerialTasks notices = new SerialTasks();
     private final Map<Link, ConnectionThreads> wires = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -57,6 +62,7 @@ final class Driver {
     private boolean stopped;
 
     Driver(NodeSetup setup, NodeRecorder recorder, List<NodeListener> listeners) {
+        this.pushes = new PushFeed(setup.participant(), body -> step((engine, now) -> engine.push(body, now)));
         this.setup = setup;
         origin = setup.ticker().getAsLong();
         unfinished = new Budget(setup.config().limits().unfinishedBytes());
@@ -221,6 +227,7 @@ final class Driver {
 
     /* A dialing thread becomes the reader, an accepted connection gets a new one. The reader starts the writer. */
     private @Nullable ConnectionThreads connected(Transport.Connection connection, @Nullable PeerAddress seed) {
+        pushes.start();
         ConnectionThreads wire = stepFor((engine, now) -> {
             Link link = seed == null ? engine.accepted(connection.remote(), now) : engine.dialed(seed, now);
             if (link == null) {
@@ -458,7 +465,7 @@ final class Driver {
 
     /** Starts to send the changes of the replica, and to report its divergences. */
     Subscription follow() {
-        Subscription pushes = participant().onPush(body -> step((engine, now) -> engine.push(body, now)));
+        pushes.check();
         Subscription alarms = participant()
                 .onDivergence(divergence ->
                         step((engine, now) -> engine.outputs().tell(listener -> listener.diverged(divergence))));
@@ -468,6 +475,13 @@ final class Driver {
             alarms.close();
             calls.close();
         };
+    }
+
+    /** Counts a digest, and returns the audit that is to follow it, if one is due. */
+    Optional<byte[]> audit() {
+        return digests.incrementAndGet() % DIGESTS_PER_AUDIT == 0
+                ? participant().audit()
+                : Optional.empty();
     }
 
     Participant participant() {

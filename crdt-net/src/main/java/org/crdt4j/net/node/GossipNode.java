@@ -485,7 +485,6 @@ public final class GossipNode implements AutoCloseable {
                     new NodeSetup(config, advertised, replica, carrier, factory, System::nanoTime, source),
                     recorder,
                     told);
-            // Pushes first, so that a peer linked from now on receives all changes from now on.
             Subscription changes = driver.follow();
             try {
                 PeerAddress address = driver.start().address();

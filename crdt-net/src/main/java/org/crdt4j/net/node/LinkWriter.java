@@ -135,6 +135,10 @@ final class LinkWriter {
             }
         } else if (next instanceof Outgoing.Digest) {
             append(Data.Kind.DIGEST, driver.participant().digest());
+            byte[] audit = driver.audit().orElse(null);
+            if (audit != null) {
+                append(Data.Kind.DIGEST, audit);
+            }
         } else if (next instanceof Outgoing.Part part) {
             writePart(part.parts());
         } else {

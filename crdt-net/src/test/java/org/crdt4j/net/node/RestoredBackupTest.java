@@ -9,17 +9,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Storage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node's directory is copied while the node runs. Later the copy is restored in place, and the node writes before it meets a peer. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -80,6 +91,13 @@ final class RestoredBackupTest {
     }
 
     private static void assertAll(int lives, Replica... replicas) throws InterruptedException {
+        assertWrites(lives, replicas);
+        for (Replica replica : replicas) {
+            assertEquals(0, replica.stats().divergences());
+        }
+    }
+
+    private static void assertWrites(int lives, Replica... replicas) throws InterruptedException {
         for (Replica one : replicas) {
             for (Replica other : replicas) {
                 assertTrue(one.await(other.version(), PATIENCE));
@@ -90,7 +108,6 @@ final class RestoredBackupTest {
             assertEquals(writes, replica.set("orders").size());
             assertEquals(writes, replica.pnCounter("sold").value());
             assertEquals(2 * writes, replica.counter("stock").value());
-            assertEquals(0, replica.stats().divergences());
         }
     }
 
@@ -119,5 +136,64 @@ final class RestoredBackupTest {
             }
         }
         eu.close();
+    }
+
+    /* a storage that cannot tell that it is an earlier state */
+    private static Storage copyOf(Storage storage) {
+        Storage copy = new InMemoryStorage();
+        copy.replaceBy(storage.loadSnapshot().orElseThrow());
+        storage.loadRecords().forEach(copy::append);
+        return copy;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "1, 1", "1, 2"})
+    void restoreThatTheStorageDoesNotNotice_isRepairedAtTheFirstContact(int before, int after) throws Exception {
+        Storage disk = new InMemoryStorage();
+        Replica us = Replica.builder("us").storage(disk).open();
+        write(us, "old");
+        Replica back = Replica.builder("us").storage(copyOf(disk)).open();
+        IntStream.range(0, before).forEach(round -> write(us, "later" + round));
+        Replica eu = Replica.builder("eu").open();
+        us.deltasSince(eu.version()).forEach(eu::receive);
+        CountDownLatch complete = new CountDownLatch((1 + before + after) * WRITES);
+        eu.<String>set("orders")
+                .onChange(
+                        first -> first.forEach(order -> complete.countDown()),
+                        change -> change.change().added().forEach(order -> complete.countDown()));
+        try (GossipNode backNode = start(back)) {
+            IntStream.range(0, after).forEach(round -> write(back, "restored" + round));
+            try (GossipNode euNode = start(eu, backNode.address().toString())) {
+                assertTrue(euNode.awaitPeers(1, PATIENCE));
+                assertTrue(complete.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+                assertWrites(1 + before + after, back, eu);
+            }
+        }
+        assertEquals(1, back.stats().divergences());
+    }
+
+    @Test
+    void otherValuesUnderTheSameEvents_areFoundByTheAuditsOfTwoOtherNodes() throws Exception {
+        List<Replica> witnesses = new ArrayList<>();
+        CountDownLatch merged = new CountDownLatch(2);
+        for (String order : List.of("first", "second")) {
+            Replica twin = Replica.builder("us").id(ReplicaId.of(1)).open();
+            twin.set("orders").add(order);
+            Replica witness = Replica.builder(order).open();
+            twin.deltasSince(witness.version()).forEach(witness::receive);
+            witness.set("orders").onChange(change -> {
+                if (!change.change().added().isEmpty()) {
+                    merged.countDown();
+                }
+            });
+            witnesses.add(witness);
+        }
+        try (GossipNode one = start(witnesses.get(0));
+                GossipNode other = start(witnesses.get(1), one.address().toString())) {
+            assertTrue(other.awaitPeers(1, PATIENCE));
+            assertTrue(merged.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+        witnesses.forEach(witness ->
+                assertEquals(Set.of("first", "second"), witness.set("orders").snapshot()));
     }
 }
