@@ -39,35 +39,10 @@ public final class Intervals {
         return from + 2 * low;
     }
 
-    /** Returns the set with all numbers from {@code low} to {@code high} added. */
-    public static long[] add(long[] set, long low, long high) {
-        int from = firstEndingAtOrAfter(set, low - 1);
-        if (from < set.length && set[from] <= low && set[from + 1] >= high) {
-            return set;
-        }
-        int to = from;
-        long newLow = low;
-        long newHigh = high;
-        while (to < set.length && set[to] <= (high == Long.MAX_VALUE ? high : high + 1)) {
-            newLow = Math.min(newLow, set[to]);
-            newHigh = Math.max(newHigh, set[to + 1]);
-            to += 2;
-        }
-        long[] result = new long[set.length - (to - from) + 2];
-        System.arraycopy(set, 0, result, 0, from);
-        result[from] = newLow;
-        result[from + 1] = newHigh;
-        System.arraycopy(set, to, result, from + 2, set.length - to);
-        return result;
-    }
-
     /** Returns the union of two sets. */
     public static long[] union(long[] set, long[] other) {
         if (set.length == 0 || other.length == 0) {
             return set.length == 0 ? other : set;
-        }
-        if (other.length == 2) {
-            return add(set, other[0], other[1]);
         }
         long[] merged = new long[set.length + other.length];
         int size = 0;

@@ -66,7 +66,7 @@ class GrowingIntervalsTest {
         }
         long[] intervals = {1, 1};
         for (long number : model) {
-            intervals = Intervals.add(intervals, number, number);
+            intervals = Intervals.union(intervals, new long[] {number, number});
         }
         assertArrayEquals(intervals, set.after(1));
     }

@@ -37,7 +37,7 @@ class IntervalsTest {
                 case 0 -> {
                     long low = 1L + random.nextInt(MOST);
                     long high = Math.min(MOST, low + random.nextInt(5));
-                    result = Intervals.add(set, low, high);
+                    result = Intervals.union(set, new long[] {low, high});
                     addRange(expected, low, high);
                 }
                 case 1 -> {
@@ -105,8 +105,8 @@ class IntervalsTest {
     @Test
     void whatAddsNothing_givesTheVeryArray() {
         long[] set = {1, 4, 7, 9, 12, 12};
-        assertSame(set, Intervals.add(set, 2, 4));
-        assertSame(set, Intervals.add(set, 12, 12));
+        assertSame(set, Intervals.union(set, new long[] {2, 4}));
+        assertSame(set, Intervals.union(set, new long[] {12, 12}));
         assertSame(set, Intervals.union(set, new long[] {7, 8}));
         assertSame(set, Intervals.union(set, new long[] {1, 1, 3, 4, 8, 9}));
         assertSame(set, Intervals.union(set, Intervals.EMPTY));
@@ -116,10 +116,10 @@ class IntervalsTest {
 
     @Test
     void endOfTheNumbers_doesNotOverflow() {
-        long[] last = Intervals.add(Intervals.EMPTY, END, END);
+        long[] last = Intervals.union(Intervals.EMPTY, new long[] {END, END});
         assertArrayEquals(new long[] {END, END}, last);
-        assertArrayEquals(new long[] {END - 1, END}, Intervals.add(last, END - 1, END - 1));
-        assertArrayEquals(new long[] {5, END}, Intervals.add(last, 5, END));
+        assertArrayEquals(new long[] {END - 1, END}, Intervals.union(last, new long[] {END - 1, END - 1}));
+        assertArrayEquals(new long[] {5, END}, Intervals.union(last, new long[] {5, END}));
         assertArrayEquals(new long[] {1, 3, END - 4, END}, Intervals.union(new long[] {1, 3, END - 4, END - 1}, last));
         assertArrayEquals(
                 new long[] {1, 1, END - 2, END},
