@@ -102,6 +102,31 @@ public final class Rights implements Delta<Rights> {
     }
 
     /** Returns the join; this object if the other delta adds nothing. */
+    /**
+     * Returns this state with a replica's changes since an earlier state under another identity. The old identity transfers to the new one the
+     * rights that these changes have used.
+     *
+     * @param before the earlier state
+     * @param old the replica
+     * @param next its new identity, which does not occur here
+     * @return a state with the same value
+     */
+    public Rights renamed(Rights before, ReplicaId old, ReplicaId next) {
+        Map<Grant, Long> grants = new HashMap<>();
+        for (int index = 0; index < given.size(); index++) {
+            Grant grant = given.key(index);
+            long kept = grant.from().equals(old) ? before.given.get(grant) : given.value(index);
+            grants.put(grant, kept);
+            grants.merge(new Grant(next, grant.isMade() ? next : grant.to()), given.value(index) - kept, Long::sum);
+        }
+        grants.values().removeIf(amount -> amount == 0);
+        Rights split = new Rights(MaxVector.copyOf(grants), used.renamed(before.used, old, next));
+        BigInteger balance = split.balances().getOrDefault(next, BigInteger.ZERO);
+        return balance.signum() < 0
+                ? split.join(given(old, next, balance.negate().longValueExact()))
+                : split;
+    }
+
     @Override
     public Rights join(Rights other) {
         MaxVector<Grant> joinedGiven = given.join(other.given);

@@ -140,6 +140,22 @@ public final class Tally implements Delta<Tally> {
     }
 
     /** Returns the join; this object if the other tally adds nothing. */
+    /**
+     * Returns this tally with what a replica has counted since an earlier one under another identity.
+     *
+     * @param before the earlier tally
+     * @param old the replica
+     * @param next its new identity, which does not occur here
+     * @return a tally with the same sum
+     */
+    public Tally renamed(Tally before, ReplicaId old, ReplicaId next) {
+        Tally split = of(next, get(old) - before.get(old));
+        for (ReplicaId each : replicas()) {
+            split = split.with(each, each.equals(old) ? before.get(old) : get(each));
+        }
+        return split;
+    }
+
     @Override
     public Tally join(Tally other) {
         Maxima mine = counts();

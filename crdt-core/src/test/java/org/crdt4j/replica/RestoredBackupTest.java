@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup is restored without the storage noticing, and the replica writes before it meets a peer. */
 class RestoredBackupTest {
@@ -177,6 +179,28 @@ class RestoredBackupTest {
     }
 
     @Test
+    void boundedCounter_countsWhatBothHistoriesHaveSpentAndGiven() {
+        Storage disk = new InMemoryStorage();
+        Replica eu = open(EU, disk);
+        Replica us = open(ReplicaId.of(2), new InMemoryStorage());
+        eu.boundedCounter("stock").increment(100);
+        eu.boundedCounter("stock").decrement(10);
+        Replica restored = open(EU, copy(disk));
+        IntStream.range(0, 20).forEach(sale -> eu.boundedCounter("stock").decrement(1));
+        Talk.among(eu, us);
+        restored.boundedCounter("stock").decrement(7);
+        restored.boundedCounter("stock").increment(2);
+        restored.boundedCounter("stock").transfer(30, us.id());
+        Talk.among(restored, us);
+        restored.checkInvariants();
+        assertEquals(100 - 10 - 20 - 7 + 2, restored.boundedCounter("stock").value());
+        assertEquals(100 - 10 - 20 - 7 + 2, us.boundedCounter("stock").value());
+        assertEquals(
+                Map.of(EU, BigInteger.valueOf(35), restored.id(), BigInteger.ZERO, us.id(), BigInteger.valueOf(30)),
+                us.boundedCounter("stock").rights());
+    }
+
+    @Test
     void eventsThatAPeerHasFromACopyOfTheRunningStorage_stayWhereTheyAre() {
         for (long seed = 0; seed < Scale.of(20); seed++) {
             Random random = new Random(seed);
@@ -196,18 +220,22 @@ class RestoredBackupTest {
         }
     }
 
-    @Test
-    void changesThatCannotBeMoved_refuseThePeerAndNameTheObject() {
+    @ParameterizedTest
+    @ValueSource(ints = {40, 1})
+    void changesThatCannotBeMoved_refuseThePeerForGoodAndNameTheObject(int before) {
         Shop shop = new Shop();
-        Replica restored = shop.restoreAfter(40);
+        Replica restored = shop.restoreAfter(before);
         sell(restored, "new", 1);
         restored.movableList("tasks").add("count the stock");
-        byte[] digest = shop.us.digest();
-        String reason = assertThrows(DuplicateReplicaException.class, () -> restored.receive(digest))
-                .getMessage();
-        assertTrue(reason.contains("'tasks'"), reason);
+        for (int round = 0; round < 30; round++) {
+            String reason = assertThrows(DuplicateReplicaException.class, () -> Talk.among(shop.us, restored))
+                    .getMessage();
+            assertTrue(reason.contains("'tasks'"), reason);
+            Talk.pushes(restored, replica -> sell(replica, "more", 2));
+        }
         assertEquals(EU, restored.id());
-        assertEquals(11, restored.counter("sold").value());
+        assertEquals(71, restored.counter("sold").value());
+        assertEquals(10 + before, shop.us.counter("sold").value());
         restored.checkInvariants();
     }
 

@@ -14,6 +14,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.counter.Rights;
 import org.crdt4j.counter.Tally;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.RemoveWins;
@@ -61,6 +62,8 @@ record Renaming(Dot first, ReplicaId next) {
             return totals(now, earlier);
         } else if (content instanceof PnCounter.Tallies now && before instanceof PnCounter.Tallies earlier) {
             return new PnCounter.Tallies(totals(now.ups(), earlier.ups()), totals(now.downs(), earlier.downs()));
+        } else if (content instanceof Rights now && before instanceof Rights earlier) {
+            return now.renamed(earlier, first.replica(), next);
         } else if (content instanceof Elements<?>
                 || content instanceof TwoPhaseSet.Phases<?>
                 || content instanceof GrowOnlyFlag.State
@@ -72,12 +75,7 @@ record Renaming(Dot first, ReplicaId next) {
     }
 
     private Tally totals(Tally now, Tally before) {
-        ReplicaId old = first.replica();
-        Tally split = Tally.of(next, now.get(old) - before.get(old));
-        for (ReplicaId replica : now.replicas()) {
-            split = split.with(replica, replica.equals(old) ? before.get(old) : now.get(replica));
-        }
-        return split;
+        return now.renamed(before, first.replica(), next);
     }
 
     private DotStore<?> store(DotStore<?> store, @Nullable Object before) {

@@ -11,6 +11,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.Crdt;
@@ -47,6 +48,9 @@ public final class UnconfirmedEvents {
     private int dots;
     private boolean isFirstSent;
 
+    /* why the events could not be moved, although their numbers are known to be reused */
+    private @Nullable String obstacle;
+
     UnconfirmedEvents(ReplicaState state) {
         this.state = state;
     }
@@ -66,7 +70,9 @@ public final class UnconfirmedEvents {
     }
 
     private void remember(ObjectEntry<?, ?, ?> entry) {
-        if (changed.size() == MOST_OBJECTS) {
+        if (obstacle != null) {
+            return;
+        } else if (changed.size() == MOST_OBJECTS) {
             end();
         } else if (!changed.containsKey(entry)) {
             changed.put(entry, new Before(entry.clock().contiguous(state.id()), earlierContent(entry)));
@@ -75,7 +81,8 @@ public final class UnconfirmedEvents {
 
     /* keeping a large store would double its heap, since the next edit copies it */
     private @Nullable Object earlierContent(ObjectEntry<?, ?, ?> entry) {
-        if (entry.crdt() instanceof GrowOnlyCounter || entry.crdt() instanceof PnCounter) {
+        Object crdt = entry.crdt();
+        if (crdt instanceof GrowOnlyCounter || crdt instanceof PnCounter || crdt instanceof BoundedCounter) {
             return entry.content();
         }
         int count = entry instanceof DottedEntry<?, ?, ?> dotted
@@ -115,6 +122,17 @@ public final class UnconfirmedEvents {
         return exist() && !isFirstSent;
     }
 
+    /**
+     * Refuses a peer that knows these numbers, once moving the events has failed. Otherwise the histories would mix as soon as this one is longer.
+     *
+     * @param known the last event of this replica in the peer's version
+     */
+    public void checkSeparate(long known) {
+        if (obstacle != null && known >= first()) {
+            throw new DuplicateReplicaException(obstacle);
+        }
+    }
+
     /** Returns a version without the events. */
     public VersionVector without(VersionVector version) {
         return CausalContext.of(version)
@@ -135,6 +153,7 @@ public final class UnconfirmedEvents {
      */
     public void moveTo(ReplicaId next) {
         Dot from = Objects.requireNonNull(first);
+        checkSeparate(from.counter());
         ReplicaId old = from.replica();
         Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> renamed = new LinkedHashMap<>();
         changed.forEach((entry, before) -> {
@@ -175,12 +194,13 @@ public final class UnconfirmedEvents {
                     entry.with(renaming.of(entry.content(), before.content), new ObjectContext(state, clock));
             renamed.raiseFloor(entry.floor());
             return renamed;
-        } catch (Renaming.Unsupported | ArithmeticException obstacle) {
-            throw new DuplicateReplicaException("the storage of replica " + old
+        } catch (Renaming.Unsupported | ArithmeticException failure) {
+            obstacle = "the storage of replica " + old
                     + " is an earlier state: peers know other"
                     + " events after " + (renaming.first().counter() - 1) + ". Its changes of '" + entry.name() + "' ("
                     + entry.type().name() + ") since it was opened cannot be moved to a new identity. Read what it has"
-                    + " written, start it with an empty storage, and write that again");
+                    + " written, start it with an empty storage, and write that again";
+            throw new DuplicateReplicaException(obstacle);
         }
     }
 

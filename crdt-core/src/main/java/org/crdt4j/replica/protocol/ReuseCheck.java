@@ -79,12 +79,14 @@ final class ReuseCheck {
 
     private boolean isInDoubt(VersionVector theirs) {
         long known = theirs.get(state.id());
+        events.checkSeparate(known);
         return events.areUnsent() && known >= events.first() && known <= state.lastEvent();
     }
 
     /* a peer that lacks earlier events confirms nothing */
     private void confirm(VersionVector theirs) {
         long known = theirs.get(state.id());
+        events.checkSeparate(known);
         if (known >= events.first() - 1 && known <= state.lastEvent()) {
             events.end();
         }
