@@ -65,7 +65,7 @@ public sealed interface ReplicaExchange permits Replica {
     /**
      * Returns a message with which a peer compares its values with those here. A {@linkplain Replica#digest digest} compares only which events
      * are visible, so it misses an event number that was used for two different changes. Each call reads the next 20,000 elements or so; a
-     * GossipNode sends one with every 16th digest. A difference is {@linkplain #onDivergence reported and repaired}.
+     * GossipNode sends one with every 16th digest while nothing changes. A difference is {@linkplain #onDivergence reported and repaired}.
      *
      * @return the message for the {@link Replica#receive} of any peer, which ignores it unless it has the same version; empty while this
      * replica is catching up

@@ -278,6 +278,16 @@ class RestoredBackupTest {
     }
 
     @Test
+    void audit_passesOverAValueThatCannotBeRead() {
+        Replica eu = Replica.builder("eu").open();
+        Replica us = Replica.builder("us").open();
+        eu.boundedCounter("stock").increment(Long.MAX_VALUE);
+        us.boundedCounter("stock").increment(Long.MAX_VALUE);
+        Talk.among(eu, us);
+        assertEquals(List.of(), Talk.replies(us, eu.audit().orElseThrow()));
+    }
+
+    @Test
     void audit_goesThroughAllObjectsInRanges() {
         List<Replica> twins = List.of(open(EU, new InMemoryStorage()), open(EU, new InMemoryStorage()));
         for (Replica twin : twins) {

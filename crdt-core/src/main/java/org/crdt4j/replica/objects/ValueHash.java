@@ -64,9 +64,17 @@ public final class ValueHash {
             work += MOST_ELEMENTS;
             return;
         }
-        long value = hash(entry.hold(Crdt::value), 0);
+        long value = hashOf(entry);
         long object = mix(secret ^ Fingerprint.hashName(entry.name()));
         sum = sum.plus(new Fingerprint(mix(object + value), mix(object ^ value)));
+    }
+
+    private long hashOf(ObjectEntry<?, ?, ?> entry) {
+        try {
+            return hash(entry.hold(Crdt::value), 0);
+        } catch (RuntimeException noValue) { // such as a count beyond a long; every replica gets the same
+            return 0;
+        }
     }
 
     public Fingerprint sum() {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,8 +34,6 @@ final class Driver {
     /** The pause after a failure that could recur at once. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private static final int DIGESTS_PER_AUDIT = 16;
-
     private final NodeSetup setup;
     private final long origin;
     private final Counters counters = new Counters();
@@ -46,7 +43,7 @@ final class Driver {
     private final List<NodeListener> listeners;
     private final ListenerThread listenerThread;
     private final PushFeed pushes;
-    private final AtomicLong digests = new AtomicLong();
+    private final AuditSchedule audits = new AuditSchedule();
     private final SerialTasks notices = new SerialTasks();
     private final Map<Link, ConnectionThreads> wires = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -478,10 +475,8 @@ final class Driver {
     }
 
     /** Counts a digest, and returns the audit that is to follow it, if one is due. */
-    Optional<byte[]> audit() {
-        return digests.incrementAndGet() % DIGESTS_PER_AUDIT == 0
-                ? participant().audit()
-                : Optional.empty();
+    Optional<byte[]> auditAfter(byte[] digest) {
+        return audits.isDueAfter(digest) ? participant().audit() : Optional.empty();
     }
 
     Participant participant() {

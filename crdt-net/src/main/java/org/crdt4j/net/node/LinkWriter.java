@@ -134,8 +134,9 @@ final class LinkWriter {
                 frames.add(message);
             }
         } else if (next instanceof Outgoing.Digest) {
-            append(Data.Kind.DIGEST, driver.participant().digest());
-            byte[] audit = driver.audit().orElse(null);
+            byte[] digest = driver.participant().digest();
+            append(Data.Kind.DIGEST, digest);
+            byte[] audit = driver.auditAfter(digest).orElse(null);
             if (audit != null) {
                 append(Data.Kind.DIGEST, audit);
             }
