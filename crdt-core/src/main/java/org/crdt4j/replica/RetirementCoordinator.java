@@ -45,6 +45,7 @@ final class RetirementCoordinator {
     private final Succession succession;
     private long tiredUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
+    private boolean hasWarned;
 
     /* The previous identity of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
      * another replica may have this identity, which must be detected before the first event. */
@@ -167,6 +168,7 @@ final class RetirementCoordinator {
     /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
     void followUp() {
         VersionVector version = state.shortVersion();
+        warnIfMany(version.size() + state.retirements().size());
         List<ReplicaId> again = version.origins().stream()
                 .filter(origin -> state.retirements().isOutdated(origin, state.id(), version.get(origin)))
                 .toList();
@@ -176,6 +178,21 @@ final class RetirementCoordinator {
         if (gone != null && !heard.isEmpty() && state.version().covers(heard)) {
             predecessor = null;
             retire(gone);
+        }
+    }
+
+    /* retired identities count too, since they stay in the objects that they changed */
+    private void warnIfMany(int identitiesSoFar) {
+        int most = state.codec().limits().maxReplicas();
+        if (!hasWarned && identitiesSoFar > most / 2) {
+            hasWarned = true;
+            LOGGER.log(
+                    Level.WARNING,
+                    "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1}."
+                            + " Raise that limit at every replica. To add fewer identities, give processes a storage,"
+                            + " or stop them with leave()",
+                    identitiesSoFar,
+                    most);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -307,5 +309,31 @@ class RetirementTest {
         countIn(asia);
         Talk.among(eu, us, asia);
         assertCounts(4, eu, us, asia);
+    }
+
+    @Test
+    void identitiesThatApproachTheLimitOfMessages_areReportedOnce_retiredOrNot() {
+        Codec codec = Codec.builder()
+                .limits(Codec.standard().limits().withMaxReplicas(20))
+                .build();
+        Replica keeper = Replica.builder("keeper").codec(codec).open();
+        List<Object> warned = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.crdt4j.replica");
+        Filter before = logger.getFilter();
+        logger.setFilter(line -> !(line.getMessage().contains("maxReplicas") && warned.add(line.getParameters()[0])));
+        try {
+            for (int pod = 0; pod < 14; pod++) {
+                Replica killed = Replica.builder("pod").open();
+                killed.counter("sold").increment();
+                killed.deltasSince(keeper.version()).forEach(keeper::receive);
+                if (pod % 2 == 0) {
+                    keeper.retire(killed.id());
+                }
+                keeper.digest();
+            }
+        } finally {
+            logger.setFilter(before);
+        }
+        assertEquals(List.of(11), warned);
     }
 }
