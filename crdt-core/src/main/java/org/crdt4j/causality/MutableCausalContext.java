@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MutableCausalContext implements DotCover {
 
-    /* Parallel arrays with room to grow, origins ascending up to size. prefix[i]: all events from 1 up to this one were seen. beyond[i]:
-     * the intervals above prefix[i] + 1, never adjacent to it, or null if there are none. A replica has a context for each of its objects,
-     * usually with one origin and no gaps. So the initial capacity is one, and all contexts without gaps share one array. An array of
-     * origins without free room is never modified, so contexts and snapshots can share it. */
+    /* Parallel arrays with room to grow, origins ascending up to size. prefix(i): all events from 1 up to this one were seen. beyond[i]:
+     * the intervals above prefix(i) + 1, never adjacent to it, or null if there are none. A replica has a context for each of its objects,
+     * usually with one origin and no gaps. Such a context needs no array of its own: the first prefix is a field, and all contexts without
+     * gaps share one array. An array of origins without free room is never modified, so contexts and snapshots can share it. */
 
     private static final int FEW = 4;
     private static final ReplicaId[] NONE = {};
@@ -29,7 +29,8 @@ public final class MutableCausalContext implements DotCover {
     private static volatile ReplicaId[] recentSingle = NONE;
 
     private ReplicaId[] origins;
-    private long[] prefix;
+    private long firstPrefix;
+    private long[] otherPrefixes;
     private @Nullable GrowingIntervals[] beyond;
     private int size;
     private int recent;
@@ -37,7 +38,7 @@ public final class MutableCausalContext implements DotCover {
     /** Creates an empty context. */
     public MutableCausalContext() {
         origins = NONE;
-        prefix = new long[1];
+        otherPrefixes = Intervals.EMPTY;
         beyond = NO_GAPS;
     }
 
@@ -49,16 +50,28 @@ public final class MutableCausalContext implements DotCover {
     public MutableCausalContext(CausalContext context) {
         size = context.origins.length;
         origins = context.origins;
-        prefix = new long[Math.max(1, size)];
+        otherPrefixes = size <= 1 ? Intervals.EMPTY : new long[size - 1];
         beyond = size <= FEW ? NO_GAPS : new GrowingIntervals[size];
         for (int index = 0; index < size; index++) {
             assign(index, context.numbers[index]);
         }
     }
 
+    private long prefix(int index) {
+        return index == 0 ? firstPrefix : otherPrefixes[index - 1];
+    }
+
+    private void setPrefix(int index, long prefix) {
+        if (index == 0) {
+            firstPrefix = prefix;
+        } else {
+            otherPrefixes[index - 1] = prefix;
+        }
+    }
+
     private void assign(int index, long[] numbers) {
-        prefix[index] = Intervals.prefix(numbers);
-        int start = prefix[index] == 0 ? 0 : 2;
+        setPrefix(index, Intervals.prefix(numbers));
+        int start = prefix(index) == 0 ? 0 : 2;
         putBeyond(index, start == numbers.length ? null : new GrowingIntervals(numbers, start));
     }
 
@@ -73,7 +86,7 @@ public final class MutableCausalContext implements DotCover {
 
     private long[] numbers(int index) {
         GrowingIntervals further = beyond[index];
-        long contiguous = prefix[index];
+        long contiguous = prefix(index);
         if (further != null) {
             return further.after(contiguous);
         }
@@ -88,7 +101,7 @@ public final class MutableCausalContext implements DotCover {
 
     private boolean covers(int index, long low, long high) {
         GrowingIntervals further = beyond[index];
-        return high <= prefix[index] || (further != null && further.containsAll(low, high));
+        return high <= prefix(index) || (further != null && further.containsAll(low, high));
     }
 
     /* usually the replica is the same as in the previous call */
@@ -136,8 +149,8 @@ public final class MutableCausalContext implements DotCover {
     public long next(ReplicaId origin) {
         int index = indexOf(origin);
         if (index >= 0 && beyond[index] == null) {
-            prefix[index] = Math.addExact(prefix[index], 1);
-            return prefix[index];
+            setPrefix(index, Math.addExact(prefix(index), 1));
+            return prefix(index);
         }
         long next = Math.addExact(max(origin), 1);
         add(origin, next);
@@ -156,20 +169,20 @@ public final class MutableCausalContext implements DotCover {
             return 0;
         }
         GrowingIntervals further = beyond[index];
-        return further == null ? prefix[index] : Math.max(prefix[index], further.max());
+        return further == null ? prefix(index) : Math.max(prefix(index), further.max());
     }
 
     @Override
     public long contiguous(ReplicaId origin) {
         int index = indexOf(origin);
-        return index < 0 ? 0 : prefix[index];
+        return index < 0 ? 0 : prefix(index);
     }
 
     @Override
     public long alikeUntil(ReplicaId origin, long low, long high) {
         int index = indexOf(origin);
-        if (index >= 0 && low <= prefix[index]) {
-            return Math.min(prefix[index], high);
+        if (index >= 0 && low <= prefix(index)) {
+            return Math.min(prefix(index), high);
         }
         GrowingIntervals further = index < 0 ? null : beyond[index];
         return further == null ? high : further.alikeUntil(low, high);
@@ -184,8 +197,8 @@ public final class MutableCausalContext implements DotCover {
      */
     public boolean add(ReplicaId origin, long counter) {
         int index = indexOf(origin);
-        if (index >= 0 && beyond[index] == null && counter == prefix[index] + 1) {
-            prefix[index] = counter;
+        if (index >= 0 && beyond[index] == null && counter == prefix(index) + 1) {
+            setPrefix(index, counter);
             return true;
         }
         return addInterval(origin, counter, counter);
@@ -215,12 +228,12 @@ public final class MutableCausalContext implements DotCover {
             throw new IllegalArgumentException("no interval of event numbers: " + low + ".." + high);
         }
         int index = indexOrInsert(origin);
-        if (high <= prefix[index]) {
+        if (high <= prefix(index)) {
             return false;
         }
         GrowingIntervals further = beyond[index];
-        if (low - 1 <= prefix[index]) {
-            prefix[index] = further == null ? high : join(index, further, high);
+        if (low - 1 <= prefix(index)) {
+            setPrefix(index, further == null ? high : join(index, further, high));
             return true;
         }
         if (further != null) {
@@ -251,22 +264,25 @@ public final class MutableCausalContext implements DotCover {
         }
         int at = -(index + 1);
         if (size == origins.length) {
-            int capacity = size + (size >> 1) + 2;
+            int capacity = size + (size >> 1) + 1;
             origins = Arrays.copyOf(origins, capacity);
-            prefix = Arrays.copyOf(prefix, capacity);
+            otherPrefixes = Arrays.copyOf(otherPrefixes, capacity - 1);
             if (capacity > beyond.length) {
                 beyond = Arrays.copyOf(beyond, capacity);
             }
         }
         System.arraycopy(origins, at, origins, at + 1, size - at);
-        System.arraycopy(prefix, at, prefix, at + 1, size - at);
+        if (at < size) {
+            System.arraycopy(otherPrefixes, at, otherPrefixes, at + 1, size - at - 1);
+            otherPrefixes[at] = prefix(at);
+        }
         if (beyond != NO_GAPS) {
             System.arraycopy(beyond, at, beyond, at + 1, size - at);
             beyond[at] = null;
         }
         origins[at] = origin;
         recent = at;
-        prefix[at] = 0;
+        setPrefix(at, 0);
         size++;
         return at;
     }
@@ -340,7 +356,9 @@ public final class MutableCausalContext implements DotCover {
      * @return the greatest vector that this context covers
      */
     public VersionVector vector() {
-        return VersionVector.of(origins, prefix, size);
+        long[] prefixes = new long[size];
+        Arrays.setAll(prefixes, this::prefix);
+        return VersionVector.of(origins, prefixes, size);
     }
 
     @Override

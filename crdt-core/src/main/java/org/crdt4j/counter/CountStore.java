@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -19,16 +21,16 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.internal.BinarySearch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dot store of a counter that can be reset: for each replica its running total, and the total up to which it was reset. Immutable.
+ * The dot store of a counter that can be reset: for each replica its running total, and the total up to which it was reset. Immutable,
+ * except while a live counter {@linkplain DotStore.Owner owns} it.
  *
  * <p>The join takes the later one of each of the two marks of a replica; an entry that one side has seen and no longer has is removed.
  */
@@ -46,7 +48,16 @@ public final class CountStore implements DotStore<CountStore> {
      * Events between birth and upper mark are in contexts although they were not removed: later increments replaced them. So an entry
      * counts as removed only for a side that has seen both its birth and its upper mark and no longer has it. */
 
-    private static final CountStore EMPTY = new CountStore(List.of());
+    /* the positions in the numbers of one entry */
+    private static final int BIRTH = 0;
+    private static final int EVENT = 1;
+    private static final int TOTAL = 2;
+    private static final int RESET_EVENT = 3;
+    private static final int RESET_TOTAL = 4;
+    private static final int WIDTH = 5;
+
+    private static final ReplicaId[] NONE = {};
+    private static final CountStore EMPTY = new CountStore(ReplicaId.of(0), NONE, new long[0], null);
 
     /**
      * The marks of one replica.
@@ -81,11 +92,6 @@ public final class CountStore implements DotStore<CountStore> {
             }
         }
 
-        /* returns the entry after another increment */
-        Entry counted(long newEvent, long amount) {
-            return new Entry(origin, birth, newEvent, Math.addExact(total, amount), resetEvent, resetTotal);
-        }
-
         Entry reset() {
             return isZero() ? this : new Entry(origin, birth, event, total, event, total);
         }
@@ -113,7 +119,7 @@ public final class CountStore implements DotStore<CountStore> {
 
         /** Returns the dots of the entry. */
         CausalContext context() {
-            return event == birth ? CausalContext.of(origin, event) : CausalContext.of(origin, birth, origin, event);
+            return new EntryDots(origin, birth, event).context();
         }
 
         boolean isSeenBy(DotCover cover) {
@@ -121,10 +127,18 @@ public final class CountStore implements DotStore<CountStore> {
         }
     }
 
-    private final List<Entry> entries;
+    /* The entries as a table, replicas ascending. Counting in place only writes numbers, which costs the garbage collector nothing. Most
+     * counters have one replica, which needs no array. The replicas never change, so stores share them. */
+    private final ReplicaId firstOrigin;
+    private final ReplicaId[] otherOrigins;
+    private final long[] numbers;
+    private final @Nullable Owner owner;
 
-    private CountStore(List<Entry> entries) {
-        this.entries = entries;
+    private CountStore(ReplicaId firstOrigin, ReplicaId[] otherOrigins, long[] numbers, @Nullable Owner owner) {
+        this.firstOrigin = firstOrigin;
+        this.otherOrigins = otherOrigins;
+        this.numbers = numbers;
+        this.owner = owner;
     }
 
     /**
@@ -143,7 +157,58 @@ public final class CountStore implements DotStore<CountStore> {
      * @return the store
      */
     public static CountStore of(Entry entry) {
-        return new CountStore(List.of(entry));
+        return new CountStore(entry.origin, NONE, new long[WIDTH], null).set(0, entry);
+    }
+
+    /** Returns a store of entries whose replicas are ascending. */
+    static CountStore of(List<Entry> entries) {
+        int size = entries.size();
+        if (size <= 1) {
+            return size == 0 ? EMPTY : of(entries.get(0));
+        }
+        ReplicaId[] others = new ReplicaId[size - 1];
+        Arrays.setAll(others, index -> entries.get(index + 1).origin);
+        CountStore store = new CountStore(entries.get(0).origin, others, new long[WIDTH * size], null);
+        for (int index = 0; index < size; index++) {
+            store.set(index, entries.get(index));
+        }
+        return store;
+    }
+
+    private CountStore set(int index, Entry entry) {
+        int at = WIDTH * index;
+        numbers[at + BIRTH] = entry.birth;
+        numbers[at + EVENT] = entry.event;
+        numbers[at + TOTAL] = entry.total;
+        numbers[at + RESET_EVENT] = entry.resetEvent;
+        numbers[at + RESET_TOTAL] = entry.resetTotal;
+        return this;
+    }
+
+    int size() {
+        return numbers.length / WIDTH;
+    }
+
+    private ReplicaId origin(int index) {
+        return index == 0 ? firstOrigin : otherOrigins[index - 1];
+    }
+
+    private long get(int index, int position) {
+        return numbers[WIDTH * index + position];
+    }
+
+    Entry entry(int index) {
+        return new Entry(
+                origin(index),
+                get(index, BIRTH),
+                get(index, EVENT),
+                get(index, TOTAL),
+                get(index, RESET_EVENT),
+                get(index, RESET_TOTAL));
+    }
+
+    private Stream<Entry> stream() {
+        return IntStream.range(0, size()).mapToObj(this::entry);
     }
 
     /**
@@ -152,7 +217,7 @@ public final class CountStore implements DotStore<CountStore> {
      * @return one entry for each replica, replicas ascending
      */
     public List<Entry> entries() {
-        return entries;
+        return List.of(stream().toArray(Entry[]::new));
     }
 
     /**
@@ -161,18 +226,18 @@ public final class CountStore implements DotStore<CountStore> {
      * @return everything that was counted and not reset
      */
     public BigInteger sum() {
-        if (entries.size() == 1 && entries.get(0).resetTotal == 0) {
-            return BigInteger.valueOf(entries.get(0).total);
+        if (size() == 1 && numbers[RESET_TOTAL] == 0) {
+            return BigInteger.valueOf(numbers[TOTAL]);
         }
         BigInteger sum = BigInteger.ZERO;
-        for (Entry entry : entries) {
-            sum = sum.add(BigInteger.valueOf(entry.total)).subtract(BigInteger.valueOf(entry.resetTotal));
+        for (int index = 0; index < size(); index++) {
+            sum = sum.add(BigInteger.valueOf(get(index, TOTAL))).subtract(BigInteger.valueOf(get(index, RESET_TOTAL)));
         }
         return sum;
     }
 
     boolean isZero() {
-        return entries.stream().allMatch(Entry::isZero);
+        return stream().allMatch(Entry::isZero);
     }
 
     /**
@@ -184,15 +249,18 @@ public final class CountStore implements DotStore<CountStore> {
      * @throws ArithmeticException if the running total would not fit into a {@code long}; then no event was created
      */
     Entry step(ReplicaContext surroundings, long amount) {
-        int index = indexOf(surroundings.replica());
-        Entry last = index < 0 ? null : entries.get(index);
-        if (last != null) {
-            Math.addExact(last.total, amount);
-        }
-        Dot dot = surroundings.nextDot();
-        return last == null
-                ? new Entry(dot.replica(), dot.counter(), dot.counter(), amount, 0, 0)
-                : last.counted(dot.counter(), amount);
+        ReplicaId origin = surroundings.replica();
+        int index = indexOf(origin);
+        boolean isNew = index < 0;
+        long total = isNew ? amount : Math.addExact(get(index, TOTAL), amount);
+        long event = surroundings.nextEvent();
+        return new Entry(
+                origin,
+                isNew ? event : get(index, BIRTH),
+                event,
+                total,
+                isNew ? 0 : get(index, RESET_EVENT),
+                isNew ? 0 : get(index, RESET_TOTAL));
     }
 
     /**
@@ -202,33 +270,72 @@ public final class CountStore implements DotStore<CountStore> {
      * @return the changed store
      */
     public CountStore with(Entry entry) {
-        if (entries.size() == 1 && entries.get(0).origin.equals(entry.origin)) {
-            return of(entry);
-        }
+        return with(entry, null);
+    }
+
+    /** Like the other form, but in place if the editor owns this store. Otherwise it owns the result. */
+    CountStore with(Entry entry, @Nullable Owner editor) {
         int index = indexOf(entry.origin);
-        List<Entry> changed = new ArrayList<>(entries);
-        if (index < 0) {
-            changed.add(-1 - index, entry);
-        } else {
-            changed.set(index, entry);
+        if (index >= 0) {
+            return ownedBy(editor).set(index, entry);
         }
-        return new CountStore(List.copyOf(changed));
+        List<Entry> longer = new ArrayList<>(size() + 1);
+        for (int at = 0; at < size(); at++) {
+            longer.add(entry(at));
+        }
+        longer.add(-1 - index, entry);
+        return of(longer).ownedBy(editor);
+    }
+
+    /** Returns this store if the editor owns it, otherwise a copy that it owns. */
+    CountStore ownedBy(@Nullable Owner editor) {
+        return editor != null && editor == owner
+                ? this
+                : new CountStore(firstOrigin, otherOrigins, numbers.clone(), editor);
+    }
+
+    /**
+     * Joins the delta of an increment in place, if it only raises the upper mark of an entry and the editor owns this store.
+     *
+     * @return whether it was joined; if not, nothing has changed
+     */
+    boolean take(CountStore delta, DotCover senderSaw, Owner editor) {
+        int index = editor == owner && delta.size() == 1 ? indexOf(delta.firstOrigin) : -1;
+        if (index < 0
+                || delta.numbers[BIRTH] != get(index, BIRTH)
+                || delta.numbers[EVENT] <= get(index, EVENT)
+                || delta.numbers[RESET_EVENT] != get(index, RESET_EVENT)
+                || delta.numbers[RESET_TOTAL] != get(index, RESET_TOTAL)) {
+            return false;
+        }
+        for (int other = 0; other < size(); other++) {
+            if (other != index && senderSaw.covers(origin(other), get(other, EVENT))) {
+                return false; // the sender may have dropped that entry
+            }
+        }
+        System.arraycopy(delta.numbers, 0, numbers, WIDTH * index, WIDTH);
+        return true;
     }
 
     /* returns the index of a replica's entry, or -1 - insertion point */
     private int indexOf(ReplicaId origin) {
-        return BinarySearch.indexOf(entries, entry -> entry.origin, origin);
+        int order = isEmpty() ? -1 : origin.compareTo(firstOrigin);
+        if (order <= 0) {
+            return order == 0 ? 0 : -1;
+        }
+        int index = BinarySearch.indexOf(otherOrigins, otherOrigins.length, origin);
+        return index < 0 ? index - 1 : index + 1;
     }
 
     private NavigableMap<ReplicaId, Entry> byOrigin() {
         NavigableMap<ReplicaId, Entry> sorted = new TreeMap<>();
-        entries.forEach(entry -> sorted.put(entry.origin, entry));
+        stream().forEach(entry -> sorted.put(entry.origin, entry));
         return sorted;
     }
 
     @Override
     public boolean isEmpty() {
-        return entries.isEmpty();
+        return numbers.length == 0;
     }
 
     @Override
@@ -243,17 +350,23 @@ public final class CountStore implements DotStore<CountStore> {
 
     @Override
     public void forEachDot(DotConsumer action) {
-        for (Entry entry : entries) {
-            action.accept(entry.origin, entry.birth);
-            if (entry.event > entry.birth) {
-                action.accept(entry.origin, entry.event);
+        for (int index = 0; index < size(); index++) {
+            action.accept(origin(index), get(index, BIRTH));
+            if (get(index, EVENT) > get(index, BIRTH)) {
+                action.accept(origin(index), get(index, EVENT));
             }
         }
     }
 
+    @Override
+    public @Nullable SmallCover smallCover() {
+        return size() == 1 ? new EntryDots(firstOrigin, numbers[BIRTH], numbers[EVENT]) : null;
+    }
+
     /* Both marks matter. Entries that were reset to 0 are left out, since other replicas may have dropped them. */
     void forEachVisibleDot(DotConsumer action) {
-        for (Entry entry : entries) {
+        for (int index = 0; index < size(); index++) {
+            Entry entry = entry(index);
             if (!entry.isZero()) {
                 action.accept(entry.origin, entry.event);
                 action.accept(entry.origin, -1 - entry.resetEvent);
@@ -263,21 +376,20 @@ public final class CountStore implements DotStore<CountStore> {
 
     @Override
     public CountStore join(CountStore other, JoinScope scope) {
-        if (this == other) {
+        if (equals(other)) {
             return this;
         }
-        Entry[] joined = new Entry[entries.size() + other.entries.size()];
-        int size = 0;
+        List<Entry> joined = new ArrayList<>(size() + other.size());
         boolean changed = false;
         int at = 0;
         int theirs = 0;
-        while (at < entries.size() || theirs < other.entries.size()) {
-            Entry mine = at < entries.size() ? entries.get(at) : null;
-            Entry their = theirs < other.entries.size() ? other.entries.get(theirs) : null;
+        while (at < size() || theirs < other.size()) {
+            Entry mine = at < size() ? entry(at) : null;
+            Entry their = theirs < other.size() ? other.entry(theirs) : null;
             int order = mine == null ? 1 : their == null ? -1 : mine.origin.compareTo(their.origin);
             Entry kept = join(order > 0 ? null : mine, order < 0 ? null : their, scope);
             if (kept != null) {
-                joined[size++] = kept;
+                joined.add(kept);
             }
             changed |= !Objects.equals(kept, order > 0 ? null : mine);
             at += order <= 0 ? 1 : 0;
@@ -287,17 +399,7 @@ public final class CountStore implements DotStore<CountStore> {
             return this;
         }
         scope.markChanged();
-        return of(joined, size);
-    }
-
-    /* most counters have one or two entries, whose lists need no array */
-    private static CountStore of(Entry[] entries, int size) {
-        return switch (size) {
-            case 0 -> EMPTY;
-            case 1 -> of(entries[0]);
-            case 2 -> new CountStore(List.of(entries[0], entries[1]));
-            default -> new CountStore(List.of(size == entries.length ? entries : Arrays.copyOf(entries, size)));
-        };
+        return of(joined);
     }
 
     /* returns the joined entry of one replica, null if it is removed; at least one side has an entry */
@@ -356,31 +458,27 @@ public final class CountStore implements DotStore<CountStore> {
     /** Always includes entries that were reset, since a reset has no dot that shows whether the peer has it. */
     @Override
     public CountStore since(DotCover seen) {
-        return keeping(entries.stream()
+        return keeping(stream()
                 .filter(entry -> entry.resetEvent > 0 || !seen.covers(entry.origin, entry.event))
                 .toList());
     }
 
     @Override
     public CountStore within(DotCover window) {
-        return keeping(entries.stream()
+        return keeping(stream()
                 .filter(entry -> window.covers(entry.origin, entry.event))
                 .toList());
     }
 
+    /* a store with an owner may still change, so it is copied */
     private CountStore keeping(List<Entry> kept) {
-        if (kept.size() == entries.size()) {
-            return this;
-        }
-        return kept.isEmpty() ? EMPTY : new CountStore(kept);
+        return kept.size() == size() && owner == null ? this : of(kept);
     }
 
     /** Returns the entries, each reset to its current total. */
     @Override
     public CountStore removed() {
-        return entries.isEmpty()
-                ? EMPTY
-                : new CountStore(entries.stream().map(Entry::reset).toList());
+        return of(stream().map(Entry::reset).toList());
     }
 
     @Override
@@ -392,10 +490,10 @@ public final class CountStore implements DotStore<CountStore> {
      * Returns this store without entries that count 0.
      *
      * @param test selects the replicas whose entries may be dropped
-     * @return the remaining store; this object if nothing was dropped
+     * @return the remaining store; this object if nothing was dropped and it has no owner
      */
     CountStore withoutZeros(Predicate<ReplicaId> test) {
-        return keeping(entries.stream()
+        return keeping(stream()
                 .filter(entry -> !(entry.isZero() && test.test(entry.origin)))
                 .toList());
     }
@@ -413,61 +511,24 @@ public final class CountStore implements DotStore<CountStore> {
      * @return the format
      */
     public static WireFormat<CountStore> format() {
-        return new WireFormat<>() {
-            @Override
-            public void write(CountStore store, WireOutput out) {
-                out.writeSize(store.entries.size());
-                for (Entry entry : store.entries) {
-                    out.writeDot(entry.origin, entry.event);
-                    out.writeSigned(entry.total);
-                    out.writeCount(entry.event - entry.birth);
-                    out.writeCount(entry.resetEvent == 0 ? 0 : entry.event - entry.resetEvent + 1);
-                    if (entry.resetEvent != 0 && !entry.isZero()) {
-                        out.writeSigned(entry.resetTotal);
-                    }
-                }
-            }
-
-            @Override
-            public CountStore read(WireInput in) {
-                Entry[] entries = new Entry[in.readSize()];
-                for (int index = 0; index < entries.length; index++) {
-                    entries[index] = in.readDot((origin, event) -> readEntry(origin, event, in));
-                    if (index > 0 && entries[index - 1].origin.compareTo(entries[index].origin) >= 0) {
-                        throw WireInput.corrupt("replicas of a counter that are not ascending");
-                    }
-                }
-                return of(entries, entries.length);
-            }
-        };
-    }
-
-    private static Entry readEntry(ReplicaId origin, long event, WireInput in) {
-        long total = in.readSigned();
-        long sinceBirth = in.readCount();
-        long sinceReset = in.readCount() - 1;
-        if (sinceBirth >= event || sinceReset > sinceBirth) {
-            throw WireInput.corrupt("a counter that counted or was reset before its first event");
-        }
-        if (sinceReset < 0) {
-            return new Entry(origin, event - sinceBirth, event, total, 0, 0);
-        }
-        long resetTotal = sinceReset == 0 ? total : in.readSigned();
-        return new Entry(origin, event - sinceBirth, event, total, event - sinceReset, resetTotal);
+        return CountFormat.INSTANCE;
     }
 
     @Override
     public boolean equals(Object object) {
-        return object instanceof CountStore other && entries.equals(other.entries);
+        return object instanceof CountStore other
+                && Arrays.equals(numbers, other.numbers)
+                && firstOrigin.equals(other.firstOrigin)
+                && Arrays.equals(otherOrigins, other.otherOrigins);
     }
 
     @Override
     public int hashCode() {
-        return entries.hashCode();
+        return entries().hashCode();
     }
 
     @Override
     public String toString() {
-        return entries.toString();
+        return entries().toString();
     }
 }

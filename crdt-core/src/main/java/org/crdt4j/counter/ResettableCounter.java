@@ -4,7 +4,9 @@ package org.crdt4j.counter;
 import java.math.BigInteger;
 import java.util.Objects;
 import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
+import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
@@ -98,9 +100,8 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     public Causal<CountStore> increment(long amount) {
         CountStore before = store();
         CountStore.Entry entry = before.step(replicaContext(), amount);
-        CountStore after = before.with(entry);
-        Causal<CountStore> delta =
-                commit(after, after.entries().size() == 1 ? after : CountStore.of(entry), entry.context());
+        CountStore after = before.with(entry, isObserved() ? null : owner()); // a report needs both stores
+        Causal<CountStore> delta = commit(after, CountStore.of(entry));
         if (isObserved()) {
             report(change(before, after));
         }
@@ -135,6 +136,18 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
      */
     public Causal<CountStore> reset() {
         return removeAll();
+    }
+
+    @Override
+    protected boolean take(CountStore theirs, DotCover seen, DotCover senderSaw) {
+        return !isObserved() && store().take(theirs, senderSaw, owner());
+    }
+
+    /* the result is owned, so that later increments can be taken in place */
+    @Override
+    protected CountStore join(CountStore mine, CountStore theirs, JoinScope scope) {
+        CountStore joined = super.join(mine, theirs, scope);
+        return isObserved() || !scope.changed() ? joined : joined.ownedBy(scope.owner());
     }
 
     @Override
