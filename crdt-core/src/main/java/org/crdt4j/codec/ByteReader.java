@@ -14,23 +14,16 @@ final class ByteReader {
     /* Reading stops at end: the end of the message, the end of a part with a declared length, or the point where a value becomes longer
      * than permitted. */
 
-    private static final byte[] NONE = {};
-
     private final Limits limits;
-    private byte[] bytes = NONE;
+    private byte[] bytes;
     private int position;
     private int end;
     private boolean endIsLimit;
     private int items;
 
     ByteReader(byte[] bytes, Limits limits) {
-        this(limits);
-        begin(bytes);
-    }
-
-    /** A reader that has nothing to read before it {@link #begin begins}. */
-    ByteReader(Limits limits) {
         this.limits = limits;
+        begin(bytes);
     }
 
     /** Begins with other bytes. */
@@ -44,11 +37,6 @@ final class ByteReader {
         end = message.length;
         endIsLimit = false;
         items = 0;
-    }
-
-    /** Forgets the bytes, so that they are not kept alive. */
-    void forget() {
-        bytes = NONE;
     }
 
     Limits limits() {
@@ -164,13 +152,19 @@ final class ByteReader {
 
     private long readLongVarint() {
         long number = 0;
+        int at = position;
         for (int shift = 0; shift < 64; shift += 7) {
-            int octet = read();
+            if (at == end) {
+                position = at;
+                throw missing(1);
+            }
+            int octet = bytes[at++] & 0xFF;
             number |= (long) (octet & 0x7F) << shift;
             if (octet < 0x80) {
                 if ((octet == 0 && shift > 0) || (shift == 63 && octet > 1)) {
                     throw WireInput.corrupt("a number that is not in its shortest form");
                 }
+                position = at;
                 return number;
             }
         }
@@ -206,6 +200,13 @@ final class ByteReader {
     long readZigzag() {
         long number = readVarint();
         return number >>> 1 ^ -(number & 1);
+    }
+
+    /** Reads eight bytes, as {@link #readFixed} does. */
+    long readLong() {
+        require(Long.BYTES);
+        position += Long.BYTES;
+        return Octets.bigEndian(bytes, position - Long.BYTES);
     }
 
     long readFixed(int octets) {

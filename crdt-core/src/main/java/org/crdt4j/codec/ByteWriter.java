@@ -177,6 +177,13 @@ final class ByteWriter {
         writeVarint(number << 1 ^ number >> 63);
     }
 
+    /** Writes eight bytes, as {@link #writeFixed} does. */
+    void writeLong(long number) {
+        reserve(Long.BYTES);
+        Octets.putBigEndian(bytes, size, number);
+        size += Long.BYTES;
+    }
+
     void writeFixed(long number, int octets) {
         reserve(octets);
         for (int shift = 8 * (octets - 1); shift >= 0; shift -= 8) {

@@ -51,15 +51,16 @@ public final class Codec {
     private final ValueClasses classes;
     private final Limits limits;
     private final boolean compressing;
+    private final Codec plain;
 
     /* the writer of the previous message, reused for the next one: it holds most of what encoding would otherwise allocate */
     private final AtomicReference<@Nullable MessageWriter> spare = new AtomicReference<>();
-    private final AtomicReference<@Nullable MessageReader> spareReader = new AtomicReference<>();
 
     private Codec(ValueClasses classes, Limits limits, boolean compressing) {
         this.classes = classes;
         this.limits = limits;
         this.compressing = compressing;
+        this.plain = compressing ? new Codec(classes, limits, false) : this;
     }
 
     /**
@@ -103,7 +104,7 @@ public final class Codec {
      * @return a codec with the same classes and limits
      */
     public Codec plain() {
-        return compressing ? new Codec(classes, limits, false) : this;
+        return plain;
     }
 
     /**
@@ -274,21 +275,15 @@ public final class Codec {
     private <T> Decoded<T> decode(
             @Nullable String name, WireFormat<T> format, byte[] message, @Nullable HybridTimestamp notAfter) {
         Objects.requireNonNull(format, "format");
-        byte[] plain = Compression.isCompressed(message) ? Compression.expand(message, limits) : message;
+        byte[] expanded = Compression.isCompressed(message) ? Compression.expand(message, limits) : message;
         try {
-            MessageReader present = spareReader.getAndSet(null);
-            MessageReader in = present == null ? new MessageReader(limits, classes) : present;
-            in.begin(plain, notAfter);
+            MessageReader in = new MessageReader(expanded, notAfter, limits, classes);
             if (name != null && !in.passes(name)) {
                 checkName(name, in.readText());
             }
             T value = format.read(in);
             in.checkConsumed();
-            Decoded<T> decoded = new Decoded<>(value, in.latest());
-            if (in.end()) {
-                spareReader.lazySet(in);
-            }
-            return decoded;
+            return new Decoded<>(value, in.latest());
         } catch (CrdtException refusal) {
             throw refusal;
         } catch (RuntimeException fault) {

@@ -24,7 +24,7 @@ public final class DeltaDecoder<D extends Delta<D>> {
     private final WireFormat<D> format;
     private final Limits limits;
     private final ValueClasses classes;
-    private MessageReader in;
+    private @Nullable MessageReader stream;
     private int expected = Codec.FORMAT_VERSION;
 
     DeltaDecoder(CrdtType<?, D, ?> type, Limits limits, ValueClasses classes) {
@@ -32,7 +32,6 @@ public final class DeltaDecoder<D extends Delta<D>> {
         this.format = type.format();
         this.limits = limits;
         this.classes = classes;
-        this.in = new MessageReader(limits, classes);
     }
 
     /**
@@ -45,7 +44,7 @@ public final class DeltaDecoder<D extends Delta<D>> {
      * @throws org.crdt4j.error.LimitExceededException if the message exceeds the limits
      */
     public D decode(byte[] message) {
-        return read(message, null);
+        return read(message, null).value();
     }
 
     /**
@@ -59,21 +58,21 @@ public final class DeltaDecoder<D extends Delta<D>> {
      * @throws org.crdt4j.error.LimitExceededException if the message exceeds the limits, or a timestamp is later than permitted
      */
     public Decoded<D> decode(byte[] message, HybridTimestamp notAfter) {
-        D delta = read(message, Objects.requireNonNull(notAfter, "notAfter"));
-        return new Decoded<>(delta, in.latest());
+        return read(message, Objects.requireNonNull(notAfter, "notAfter"));
     }
 
-    private D read(byte[] message, @Nullable HybridTimestamp notAfter) {
+    private Decoded<D> read(byte[] message, @Nullable HybridTimestamp notAfter) {
         int next = expected;
         expected = Codec.FORMAT_VERSION;
         byte[] plain = Compression.isCompressed(message) ? Compression.expand(message, limits) : message;
         int first = plain.length == 0 ? 0 : plain[0] & 0xFF;
         try {
+            MessageReader in = stream;
             if (first < Compression.MARK) {
-                in = new MessageReader(limits, classes);
-                in.begin(plain, notAfter);
+                in = new MessageReader(plain, notAfter, limits, classes);
+                stream = in;
                 Codec.checkName(name, in.readText());
-            } else if (first == next) {
+            } else if (first == next && in != null) {
                 in.proceed(plain, notAfter);
             } else {
                 throw new CorruptDataException(
@@ -83,7 +82,7 @@ public final class DeltaDecoder<D extends Delta<D>> {
             D delta = format.read(in);
             in.checkConsumed();
             expected = DeltaEncoder.after(first);
-            return delta;
+            return new Decoded<>(delta, in.latest());
         } catch (CrdtException refusal) {
             throw refusal;
         } catch (RuntimeException fault) {

@@ -1,36 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.codec;
 
-import java.util.Arrays;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
-/** Reads messages one after the other, or refuses them. */
+/** Reads a message or a stream of messages, or refuses them. */
 final class MessageReader implements WireInput {
 
     private final ByteReader bytes;
-    private final ValueReader values;
+    private final ValueClasses classes;
+    private final ReadReplicas replicas = new ReadReplicas();
+    private @Nullable ValueReader values;
     private @Nullable HybridTimestamp notAfter;
-
-    private final Numbering<ReplicaId> replicas = new Numbering<>();
-    private long[] lastCounters = new long[4];
     private long lastTimestamp;
     private HybridTimestamp latest = HybridTimestamp.ZERO;
 
-    MessageReader(Limits limits, ValueClasses classes) {
-        this.bytes = new ByteReader(limits);
-        this.values = new ValueReader(bytes, classes);
-    }
-
     /** Begins a message, whose timestamps may be up to a given one. */
-    void begin(byte[] message, @Nullable HybridTimestamp latestAccepted) {
-        bytes.begin(message);
-        notAfter = latestAccepted;
+    MessageReader(byte[] message, @Nullable HybridTimestamp notAfter, Limits limits, ValueClasses classes) {
+        this.bytes = new ByteReader(message, limits);
+        this.classes = classes;
+        this.notAfter = notAfter;
         int version = bytes.read();
         if (version > Compression.MARK) {
             throw new CorruptDataException("no valid message: its format version is " + version
@@ -58,16 +51,13 @@ final class MessageReader implements WireInput {
         bytes.checkConsumed();
     }
 
-    /** Forgets a message that was read as a whole, and says whether the next one may be read: not after one of many replicas, which take room. */
-    boolean end() {
-        boolean isSmall = replicas.size() <= Numbering.FEW;
-        Arrays.fill(lastCounters, 0, replicas.size(), 0);
-        replicas.clear();
-        lastTimestamp = 0;
-        latest = HybridTimestamp.ZERO;
-        notAfter = null;
-        bytes.forget();
-        return isSmall;
+    private ValueReader values() {
+        ValueReader present = values;
+        if (present == null) {
+            present = new ValueReader(bytes, classes);
+            values = present;
+        }
+        return present;
     }
 
     /** Passes over a name of this library if it comes next; else nothing changes. */
@@ -76,7 +66,7 @@ final class MessageReader implements WireInput {
     }
 
     String readText() {
-        return values.readText();
+        return values().readText();
     }
 
     @Override
@@ -106,43 +96,32 @@ final class MessageReader implements WireInput {
             throw WireInput.corrupt("replica " + index + " of " + known);
         }
         if (index == known) {
-            define((int) index);
+            define();
         }
         return (int) index;
     }
 
-    private void define(int index) {
-        if (index == bytes.limits().maxReplicas()) {
+    private void define() {
+        if (replicas.size() == bytes.limits().maxReplicas()) {
             throw new LimitExceededException(
                     "a message about more than maxReplicas = " + bytes.limits().maxReplicas() + " replicas");
         }
-        long id = bytes.readFixed(8);
+        long id = bytes.readLong();
         long incarnation = bytes.readCount();
         if (incarnation > Integer.MAX_VALUE) {
             throw WireInput.corrupt("incarnation " + incarnation);
         }
-        ReplicaId last = replicas.previousNext(); // consecutive messages mostly name the same replicas
-        ReplicaId replica = last != null && last.id() == id && last.incarnation() == incarnation
-                ? last
-                : new ReplicaId(id, (int) incarnation);
-        if (replicas.find(replica) >= 0) {
-            throw WireInput.corrupt("replica " + replica + " is defined twice");
-        }
-        if (index == lastCounters.length) {
-            lastCounters = Arrays.copyOf(lastCounters, 2 * index);
-        }
-        replicas.add(replica);
+        replicas.define(id, (int) incarnation);
     }
 
     @Override
     public <T> T readDot(DotReader<T> reader) {
         bytes.charge(1);
         int index = readIndex();
-        long counter = lastCounters[index] + bytes.readZigzag();
+        long counter = replicas.advance(index, bytes.readZigzag());
         if (counter < 1) {
             throw WireInput.corrupt("event number " + counter);
         }
-        lastCounters[index] = counter;
         return reader.read(replicas.get(index), counter);
     }
 
@@ -162,17 +141,17 @@ final class MessageReader implements WireInput {
 
     @Override
     public Object readValue() {
-        return values.readWhole(false, false);
+        return values().readWhole(false, false);
     }
 
     @Override
     public Object readCompared() {
-        return values.readWhole(false, true);
+        return values().readWhole(false, true);
     }
 
     @Override
     public Object readKey() {
-        return values.readWhole(true, true);
+        return values().readWhole(true, true);
     }
 
     @Override

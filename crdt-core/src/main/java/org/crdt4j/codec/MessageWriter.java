@@ -96,7 +96,7 @@ final class MessageWriter implements WireOutput {
                     + bytes.limits().maxReplicas() + " replicas: raise the limit at every replica");
         }
         bytes.writeVarint(index);
-        bytes.writeFixed(replica.id(), 8);
+        bytes.writeLong(replica.id());
         bytes.writeVarint(replica.incarnation());
         if (index == lastCounters.length) {
             lastCounters = Arrays.copyOf(lastCounters, 2 * index);

@@ -14,6 +14,16 @@ final class Octets {
 
     private Octets() {}
 
+    /** Returns eight bytes as a number, the first one as the highest. */
+    static long bigEndian(byte[] bytes, int at) {
+        return Long.reverseBytes((long) LONGS.get(bytes, at));
+    }
+
+    /** Stores a number in eight bytes, the highest one first. */
+    static void putBigEndian(byte[] bytes, int at, long number) {
+        LONGS.set(bytes, at, Long.reverseBytes(number));
+    }
+
     /** Returns whether all bytes from one position (inclusive) to another (exclusive) are ASCII. */
     static boolean areAscii(byte[] bytes, int from, int to) {
         long seen = 0;

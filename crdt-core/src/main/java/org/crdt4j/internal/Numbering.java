@@ -92,7 +92,7 @@ public final class Numbering<T> {
         return Arrays.equals(items, 0, common, other.items, 0, common);
     }
 
-    /** Removes all items. Up to {@link #FEW} of them stay available to {@link #previousNext}. */
+    /** Removes all items. */
     public void clear() {
         if (size > FEW) {
             items = Arrays.copyOf(items, FEW);
@@ -100,10 +100,5 @@ public final class Numbering<T> {
         }
         size = 0;
         recent = 0;
-    }
-
-    /** Returns the item that had the next number before {@link #clear}, or null, so that an equal one need not be created. */
-    public @Nullable T previousNext() {
-        return size < items.length ? get(size) : null;
     }
 }

@@ -3,7 +3,6 @@ package org.crdt4j.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
@@ -47,15 +46,5 @@ final class NumberingTest {
             assertFalse(original.agrees(copy));
             assertEquals(size, copy.find("in the copy"));
         }
-    }
-
-    @Test
-    void previousNext_isTheItemOfThatNumberBeforeClear() {
-        Numbering<String> numbering = of(2);
-        assertNull(numbering.previousNext());
-        numbering.clear();
-        assertEquals("item 0", numbering.previousNext());
-        numbering.add("other");
-        assertEquals("item 1", numbering.previousNext());
     }
 }
