@@ -168,6 +168,17 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
+     * Joins the content of a delta, for a caller that then adds the delta's context and more to the context of this object.
+     *
+     * @param delta the delta
+     */
+    public final void joinContent(Causal<S> delta) {
+        if (!delta.joinInto(this)) {
+            join(new Causal<>(delta.store(), CausalContext.empty()), delta.seen());
+        }
+    }
+
+    /**
      * Joins a delta whose sender has seen more than the delta's context shows, as a replica knows it of a peer.
      *
      * @param delta the sender's delta; its context is added to what this object has seen

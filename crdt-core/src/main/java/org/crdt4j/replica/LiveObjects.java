@@ -77,29 +77,40 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        update(object, type, Objects.requireNonNull(mutators, "mutators"), false);
+            ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
+        Objects.requireNonNull(mutators, "mutators");
+        replicaLock.changing(() -> {
+            updates.update(entry(object), mutators);
+            return checkpointIfDue.getAsBoolean();
+        });
     }
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        Admission admission = admission(object);
-        update(object, type, crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt)), false);
+            ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
+        Admission admission = admission(object.name());
+        update(object, crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt)));
     }
 
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        update(object, type, mutators, true);
-    }
-
-    private <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators, boolean isShort) {
+            ReplicatedObject<T, D, C> object, Mutator<T, D> mutator) {
         replicaLock.changing(() -> {
-            updates.update(entry(object, type), mutators, isShort);
+            updates.updateSmall(entry(object), mutator);
             return checkpointIfDue.getAsBoolean();
         });
+    }
+
+    /* a handle of routed objects may be used with several replicas, so it remembers no entry */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(ReplicatedObject<T, D, C> object) {
+        ObjectEntry<T, D, C> entry = object.recent;
+        if (entry == null || !state.contains(entry)) {
+            entry = entry(object.name(), object.type());
+            if (object.isIssuedBy(this)) {
+                object.recent = entry;
+            }
+        }
+        return entry;
     }
 
     @Override

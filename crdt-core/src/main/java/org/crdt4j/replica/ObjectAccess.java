@@ -24,17 +24,17 @@ interface ObjectAccess {
             String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query);
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators);
+            ReplicatedObject<T, D, C> object, Consumer<? super T> mutators);
 
-    /** Runs mutators whose event is known to be short and sendable. */
+    /** Runs one mutator, which returns its delta. The event is known to be short and sendable. */
     default <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-        update(object, type, mutators);
+            ReplicatedObject<T, D, C> object, Mutator<T, D> mutator) {
+        update(object, mutator);
     }
 
     /** Runs mutators of the application, and checks their values. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
-            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators);
+            ReplicatedObject<T, D, C> object, Consumer<? super T> mutators);
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type);
 

@@ -75,7 +75,7 @@ public record ReplicaStats(
             }
         }
         return new ReplicaStats(
-                state.objects().all().size(),
+                state.objects().size(),
                 counters.get(Metric.LOCAL_EVENTS),
                 counters.get(Metric.PUSHES_APPLIED),
                 counters.get(Metric.HOLES),

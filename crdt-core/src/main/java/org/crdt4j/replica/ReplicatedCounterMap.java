@@ -5,7 +5,10 @@ import java.math.BigInteger;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.CounterMap;
+import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ValueChange;
 
@@ -17,9 +20,12 @@ import org.crdt4j.crdt.ValueChange;
  */
 public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, ValueChange<BigInteger>> {
 
-    private final ReplicatedObject<CounterMap<K>, ?, MapChange<K, ValueChange<BigInteger>>> object;
+    private final ReplicatedObject<CounterMap<K>, Causal<DotMap<K, CountStore>>, MapChange<K, ValueChange<BigInteger>>>
+            object;
 
-    ReplicatedCounterMap(ReplicatedObject<CounterMap<K>, ?, MapChange<K, ValueChange<BigInteger>>> object) {
+    ReplicatedCounterMap(
+            ReplicatedObject<CounterMap<K>, Causal<DotMap<K, CountStore>>, MapChange<K, ValueChange<BigInteger>>>
+                    object) {
         super(object);
         this.object = object;
     }

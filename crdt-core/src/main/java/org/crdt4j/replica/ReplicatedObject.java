@@ -12,6 +12,8 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.objects.ObjectEntry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A handle of a named object of any type. Thread-safe. The object is created when it is first used; the handle stays valid if it is deleted
@@ -26,6 +28,10 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
     private final ObjectAccess access;
     private final String name;
     private final CrdtType<T, D, C> type;
+
+    /* the entry of the previous update, which saves a lookup; guarded by the lock of the replica that issued this handle */
+    @Nullable
+    ObjectEntry<T, D, C> recent;
 
     ReplicatedObject(ObjectAccess access, String name, CrdtType<T, D, C> type) {
         this.access = access;
@@ -63,6 +69,10 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         return type;
     }
 
+    boolean isIssuedBy(ObjectAccess issuer) {
+        return access == issuer;
+    }
+
     Admission admission() {
         return access.admission(name);
     }
@@ -84,15 +94,20 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
 
     /** Changes the object by mutators that can be run twice; first rejects an update that could not be sent. */
     void updateIfSendable(Consumer<? super T> mutators) {
-        updateIfSendable(mutators, false);
+        checkIfDotless(mutators);
+        apply(mutators);
     }
 
-    /** Like the other form, with a flag for updates that are known to be short. */
-    void updateIfSendable(Consumer<? super T> mutators, boolean isShort) {
+    /** Like the other form, for one mutator that returns its delta, which is known to be short if the flag is set. */
+    void updateIfSendable(Mutator<T, D> mutator, boolean isShort) {
+        checkIfDotless(mutator);
+        apply(mutator, isShort);
+    }
+
+    private void checkIfDotless(Consumer<? super T> mutators) {
         if (!(type instanceof CausalType<?, ?, ?>)) {
             checkUpdate(mutators);
         }
-        apply(mutators, isShort);
     }
 
     /** Tries mutators on an empty object, and rejects them if the result could not be sent. */
@@ -112,21 +127,21 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
      * The handles of the built-in types reject such a value first
      */
     public void update(Consumer<? super T> mutators) {
-        access.updateChecked(name, type, mutators);
+        access.updateChecked(this, mutators);
     }
 
-    /** Changes the object by mutators whose values are known to be sendable, and short if the flag is set. */
-    void apply(Consumer<? super T> mutators, boolean isShort) {
+    /** Changes the object by one mutator that returns its delta. Its values are known to be sendable, and short if the flag is set. */
+    void apply(Mutator<T, D> mutator, boolean isShort) {
         if (isShort) {
-            access.updateSmall(name, type, mutators);
+            access.updateSmall(this, mutator);
         } else {
-            access.update(name, type, mutators);
+            access.update(this, mutator);
         }
     }
 
     /** Changes the object by mutators whose values are known to be sendable. */
     void apply(Consumer<? super T> mutators) {
-        access.update(name, type, mutators);
+        access.update(this, mutators);
     }
 
     /**

@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -27,7 +28,7 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
             ReplicatedObject<T, D, SetChange<E>> object,
             BiPredicate<? super T, Object> contains,
             ToIntFunction<? super T> size,
-            BiConsumer<? super T, E> add,
+            BiFunction<? super T, E, D> add,
             BiConsumer<? super T, Collection<E>> addAll,
             BiConsumer<? super T, E> remove,
             Consumer<? super T> clear) {

@@ -209,20 +209,20 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-                String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-            change(object, type, objects -> objects.update(object, type, mutators));
+                ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
+            change(object.name(), object.type(), objects -> objects.update(object, mutators));
         }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
-                String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-            change(object, type, objects -> objects.updateSmall(object, type, mutators));
+                ReplicatedObject<T, D, C> object, Mutator<T, D> mutator) {
+            change(object.name(), object.type(), objects -> objects.updateSmall(object, mutator));
         }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
-                String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-            change(object, type, objects -> objects.updateChecked(object, type, mutators));
+                ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
+            change(object.name(), object.type(), objects -> objects.updateChecked(object, mutators));
         }
 
         @Override

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.Crdt;
@@ -25,23 +23,41 @@ import org.crdt4j.crdt.SetChange;
 public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> implements Iterable<E>
         permits ReplicatedSet, ReplicatedGrowOnlySet {
 
-    private final Predicate<Object> contains;
-    private final IntSupplier size;
-    private final BiConsumer<E, Boolean> add;
-    private final Consumer<Collection<E>> addAll;
+    private final Methods<?, ?, E> set;
 
     /* the sets differ in their deltas, so the handle gets their methods as functions */
+    private record Methods<T extends Crdt<D, SetChange<E>>, D extends Delta<D>, E>(
+            ReplicatedObject<T, D, SetChange<E>> object,
+            BiPredicate<? super T, Object> contains,
+            ToIntFunction<? super T> size,
+            BiFunction<? super T, E, D> add,
+            BiConsumer<? super T, Collection<E>> addAll) {
+
+        boolean has(Object element) {
+            return object.ask(set -> contains.test(set, element));
+        }
+
+        int count() {
+            return object.ask(size::applyAsInt);
+        }
+
+        void add(E element, boolean isShort) {
+            object.updateIfSendable(set -> add.apply(set, element), isShort);
+        }
+
+        void addAll(Collection<E> elements) {
+            object.updateIfSendable(set -> addAll.accept(set, elements));
+        }
+    }
+
     <T extends Crdt<D, SetChange<E>>, D extends Delta<D>> SetHandle(
             ReplicatedObject<T, D, SetChange<E>> object,
             BiPredicate<? super T, Object> contains,
             ToIntFunction<? super T> size,
-            BiConsumer<? super T, E> add,
+            BiFunction<? super T, E, D> add,
             BiConsumer<? super T, Collection<E>> addAll) {
         super(object);
-        this.contains = element -> object.ask(set -> contains.test(set, element));
-        this.size = () -> object.ask(size::applyAsInt);
-        this.add = (element, isShort) -> object.updateIfSendable(set -> add.accept(set, element), isShort);
-        this.addAll = elements -> object.updateIfSendable(set -> addAll.accept(set, elements));
+        set = new Methods<>(object, contains, size, add, addAll);
     }
 
     /**
@@ -51,7 +67,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public final void add(E element) {
-        add.accept(element, admission().checkKey(Objects.requireNonNull(element, "element")));
+        set.add(element, admission().checkKey(Objects.requireNonNull(element, "element")));
     }
 
     /**
@@ -61,7 +77,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is added
      */
     public final void addAll(Collection<? extends E> elements) {
-        addAll.accept(checked(elements));
+        set.addAll(checked(elements));
     }
 
     final E checked(E element) {
@@ -82,7 +98,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @return whether it is
      */
     public final boolean contains(Object element) {
-        return contains.test(Objects.requireNonNull(element, "element"));
+        return set.has(Objects.requireNonNull(element, "element"));
     }
 
     /**
@@ -91,7 +107,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @return the current size
      */
     public final int size() {
-        return size.getAsInt();
+        return set.count();
     }
 
     /**
@@ -133,7 +149,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
      * @return a read-only view; iterators and streams see the set as it was when they were created
      */
     public final Set<E> elements() {
-        return new SetView<>(contains, size, this::snapshot);
+        return new SetView<>(set::has, set::count, this::snapshot);
     }
 
     /**

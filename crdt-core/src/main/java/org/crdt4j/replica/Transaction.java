@@ -221,18 +221,18 @@ public final class Transaction implements ReplicaObjects {
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-                String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
+                ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
             Objects.requireNonNull(mutators, "mutators");
             synchronized (lock) {
-                mutating(() -> change(object, type).update(mutators));
+                mutating(() -> change(object.name(), object.type()).update(mutators));
             }
         }
 
         @Override
         public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
-                String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
-            Admission wanted = admission(object);
-            update(object, type, crdt -> state.valueChecks.during(wanted, () -> mutators.accept(crdt)));
+                ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
+            Admission wanted = admission(object.name());
+            update(object, crdt -> state.valueChecks.during(wanted, () -> mutators.accept(crdt)));
         }
 
         @Override

@@ -102,30 +102,41 @@ final class Updates {
     /** Runs mutators and makes their changes one event. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
             ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
-        update(entry, mutators, false);
-    }
-
-    /**
-     * Runs mutators and makes their changes one event.
-     *
-     * @param entry the object
-     * @param mutators change it
-     * @param isShort whether the event is known to be short and sendable
-     */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
-            ObjectEntry<T, D, C> entry, Consumer<? super T> mutators, boolean isShort) {
         Step<T, D, C> step = new Step<>(entry);
         Attempt<T> attempt = new Attempt<>(entry.crdt(), mutators);
         try {
             begin(entry);
-            D delta = entry.crdt().inOneDelta(attempt);
-            if (!isShort || attempt.failure != null || !recordUnwritten(step, delta)) {
+            record(step, entry.crdt().inOneDelta(attempt));
+        } finally {
+            end();
+        }
+        attempt.throwFailure();
+    }
+
+    /** Runs one mutator of this library, and makes the delta that it returns an event. That is known to be short and sendable. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+        Step<T, D, C> step = new Step<>(entry);
+        try {
+            begin(entry);
+            D delta = deltaOf(step, mutator);
+            if (!recordUnwritten(step, delta)) {
                 record(step, delta);
             }
         } finally {
             end();
         }
-        attempt.throwFailure();
+    }
+
+    /* A mutator that fails after it has taken a number may have changed the object, for example if a report compares a value whose equals throws. */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> D deltaOf(Step<T, D, C> step, Mutator<T, D> mutator) {
+        try {
+            return mutator.change(step.entry.crdt());
+        } catch (RuntimeException | Error failure) {
+            if (state.lastEvent() > step.eventBefore) {
+                record(step, step.entry.crdt().deltaSince(state.version()));
+            }
+            throw failure;
+        }
     }
 
     <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(ObjectEntry<T, D, C> entry) {

@@ -226,6 +226,11 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     }
 
     @Override
+    void joinContent(Causal<S> content) {
+        crdt().joinContent(content);
+    }
+
+    @Override
     public boolean joinAbsence(VersionVector senderSaw) {
         removals = null;
         return crdt().join(causalType().bottom(), senderSaw);

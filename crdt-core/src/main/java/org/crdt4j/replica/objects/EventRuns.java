@@ -16,7 +16,7 @@ public final class EventRuns {
 
     /* parallel arrays up to count: the bound of each run, ascending from 0, and the run */
     private long[] bounds = new long[1];
-    private Run[] runs = {new Run()};
+    private Run[] runs = {new Run(SHORTEST)};
     private int count = 1;
 
     /* the number of entries in all runs */
@@ -36,9 +36,14 @@ public final class EventRuns {
 
     private static final class Run {
 
-        long[] numbers = new long[SHORTEST];
-        ObjectEntry<?, ?, ?>[] objects = new ObjectEntry<?, ?, ?>[SHORTEST];
+        long[] numbers;
+        ObjectEntry<?, ?, ?>[] objects;
         int size;
+
+        Run(int capacity) {
+            numbers = new long[capacity];
+            objects = new ObjectEntry<?, ?, ?>[capacity];
+        }
 
         /* returns the index of a number, or -1 minus its insertion point */
         int find(long number) {
@@ -50,8 +55,10 @@ public final class EventRuns {
                 numbers = Arrays.copyOf(numbers, 2 * size);
                 objects = Arrays.copyOf(objects, 2 * size);
             }
-            System.arraycopy(numbers, at, numbers, at + 1, size - at);
-            System.arraycopy(objects, at, objects, at + 1, size - at);
+            if (at < size) {
+                System.arraycopy(numbers, at, numbers, at + 1, size - at);
+                System.arraycopy(objects, at, objects, at + 1, size - at);
+            }
             numbers[at] = number;
             objects[at] = object;
             size++;
@@ -66,7 +73,7 @@ public final class EventRuns {
 
         /* moves the entries from a position on into a new run */
         Run split(int at) {
-            Run upper = new Run();
+            Run upper = new Run(SHORTEST);
             upper.append(this, at);
             Arrays.fill(objects, at, size, null);
             size = at;
@@ -114,7 +121,7 @@ public final class EventRuns {
 
     private void divide(int place, boolean isAbove, long number, ObjectEntry<?, ?, ?> object) {
         Run run = runs[place];
-        Run upper = isAbove ? new Run() : run.split(LONGEST / 2);
+        Run upper = isAbove ? new Run(place == count - 1 ? LONGEST : SHORTEST) : run.split(LONGEST / 2);
         boolean isUpper = upper.size == 0 || number > upper.numbers[0];
         Run taking = isUpper ? upper : run;
         taking.insert(-1 - taking.find(number), number, object);
@@ -169,7 +176,7 @@ public final class EventRuns {
         Run[] before = runs;
         int runsBefore = count;
         bounds = new long[1];
-        runs = new Run[] {new Run()};
+        runs = new Run[] {new Run(SHORTEST)};
         count = 1;
         size = 0;
         for (int place = 0; place < runsBefore; place++) {

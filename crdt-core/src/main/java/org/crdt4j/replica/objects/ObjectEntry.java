@@ -267,6 +267,11 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         return crdt.join(content);
     }
 
+    /** Like {@link #joinDelta}, for a caller that then advances the clock, so that the clock has no gap in between. */
+    void joinContent(D content) {
+        crdt.join(content);
+    }
+
     /** Removes all content seen here. */
     public abstract D delete();
 

@@ -3,8 +3,6 @@ package org.crdt4j.replica.objects;
 
 import java.util.Collection;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +12,7 @@ public final class ObjectsByName {
 
     /* two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
     private final Map<String, ObjectEntry<?, ?, ?>> byName = new ConcurrentHashMap<>();
-    private final NavigableMap<String, ObjectEntry<?, ?, ?>> sorted = new TreeMap<>();
+    private final SortedObjects sorted = new SortedObjects();
 
     /** Returns the object with a name, null if there is none. */
     @Nullable
@@ -26,7 +24,7 @@ public final class ObjectsByName {
     void put(ObjectEntry<?, ?, ?> entry) {
         unindex(byName.put(entry.name(), entry));
         entry.isIndexed = true;
-        sorted.put(entry.name(), entry);
+        sorted.put(entry);
     }
 
     void remove(ObjectEntry<?, ?, ?> entry) {
@@ -40,14 +38,18 @@ public final class ObjectsByName {
         }
     }
 
+    public int size() {
+        return byName.size();
+    }
+
     /** Returns all objects, sorted by name. */
     public Collection<ObjectEntry<?, ?, ?>> all() {
-        return sorted.values();
+        return between("", "");
     }
 
     /** Returns the objects from {@code low} inclusive to {@code high} exclusive; an empty {@code high} means no bound. */
     public Collection<ObjectEntry<?, ?, ?>> between(String low, String high) {
-        return (high.isEmpty() ? sorted.tailMap(low, true) : sorted.subMap(low, true, high, false)).values();
+        return sorted.between(low, high);
     }
 
     /** Returns the name a given number of positions after another, empty if there is none. */

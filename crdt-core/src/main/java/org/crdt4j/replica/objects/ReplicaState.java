@@ -376,8 +376,9 @@ public final class ReplicaState {
         VersionVector clockBefore =
                 isOfOne ? VersionVector.empty() : entry.clock().vector();
         add(entry);
-        entry.joinDelta(delta);
+        entry.joinContent(delta);
         entry.clock().fill(origin, event);
+        entry.clock().addAll(context);
         if (isOfOne) {
             changed(entry);
             reindex(entry, origin, before);

@@ -217,7 +217,7 @@ public final class Replies {
             this.answer = answer;
             this.round = round;
             if (round == 0) {
-                announce(answer, header, state.objects().all().size());
+                announce(answer, header, state.objects().size());
             }
         }
 

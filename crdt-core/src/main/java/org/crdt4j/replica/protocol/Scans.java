@@ -30,6 +30,13 @@ public final class Scans {
         }
     }
 
+    /** Like the other form, for each object of a pushed event. */
+    void forget(Message.Fresh event) {
+        if (!inProgress.isEmpty()) {
+            event.parts().forEach(part -> forget(part.row().name(), event.origin(), event.first()));
+        }
+    }
+
     /** Records that a range is done; returns the scan if that completed it. */
     @Nullable
     ScanProgress done(Message.Range range, VersionVector floor) {

@@ -444,7 +444,7 @@ public final class Synchronizer {
     private Response onFresh(Message.Fresh event, Consumer<Message> keep) {
         Response response = fresh.receive(event, keep);
         if (response.grew()) {
-            event.parts().forEach(part -> scans.forget(part.row().name(), event.origin(), event.first()));
+            scans.forget(event);
             state.recentEvents().add(event);
         } else if (response.lacks() && state.earlyEvents().add(event)) {
             return Response.early(true);
