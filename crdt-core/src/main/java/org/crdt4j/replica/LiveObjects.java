@@ -52,7 +52,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         if (replicaLock.isInside()) {
             return read(object, type, query);
         }
-        ObjectEntry<?, ?, ?> entry = state.find(object).orElse(null);
+        ObjectEntry<?, ?, ?> entry = state.objects().get(object);
         if (entry == null) {
             return query.apply(state.prepare(object, type).crdt());
         }
@@ -201,7 +201,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
             String object, CrdtType<T, D, C> type) {
-        ObjectEntry<?, ?, ?> present = state.find(object).orElse(null);
+        ObjectEntry<?, ?, ?> present = state.objects().get(object);
         if (present == null) {
             ObjectEntry<T, D, C> entry = state.prepare(object, type);
             listeners.observe(entry);

@@ -168,7 +168,7 @@ final class RightsRequests {
 
     /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. Callers hold the lock. */
     void look() {
-        ObjectEntry<?, ?, ?> entry = state.find(OBJECT).orElse(null);
+        ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
         if (entry != null && !entry.clock().vector().equals(readAt)) {
             for (Object element : elements()) {
                 Request.parse(element)

@@ -46,6 +46,36 @@ class ResettableCounterTest {
     }
 
     @Test
+    void countingInPlace_changesNothingThatWasHandedOut() {
+        dublin.join(madrid.increment(10));
+        Causal<CountStore> first = dublin.increment(1);
+        Causal<CountStore> since = dublin.deltaSince(VersionVector.empty());
+        dublin.increment(2);
+        dublin.join(madrid.increment(20));
+        Causal<CountStore> state = dublin.state();
+        dublin.join(madrid.increment(40));
+        dublin.increment(4);
+        dublin.join(madrid.increment(80));
+        assertEquals(BigInteger.valueOf(1), first.store().sum());
+        assertEquals(BigInteger.valueOf(11), since.store().sum());
+        assertEquals(BigInteger.valueOf(33), state.store().sum());
+        assertEquals(157, dublin.value());
+    }
+
+    @Test
+    void stateOfOneEntry_removesTheEntriesThatItsSenderHasDropped() {
+        dublin.increment(1);
+        dublin.join(madrid.increment(10));
+        madrid.join(dublin.deltaSince(VersionVector.empty()));
+        madrid.reset();
+        madrid.compact(madrid.state().context().vector());
+        dublin.join(madrid.increment(20));
+        madrid.increment(40);
+        dublin.join(madrid.state());
+        assertEquals(60, dublin.value());
+    }
+
+    @Test
     void concurrentIncrements_allCount() {
         dublin.increment(5);
         madrid.decrement(2);

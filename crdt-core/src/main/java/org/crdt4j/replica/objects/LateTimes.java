@@ -3,14 +3,17 @@ package org.crdt4j.replica.objects;
 
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 
 /** Decides which timestamps of peers are accepted although they are too far in the future. */
@@ -48,6 +51,22 @@ public final class LateTimes {
             }
             return decoding.apply(HybridTimestamp.of(notAfter.millis() + MOST_MILLIS, 0));
         }
+    }
+
+    /** Like {@link #decode}, but asks for the latest time only if the content has a time, since that reads the clock. */
+    public static <D> Decoded<D> decodeDelta(
+            ObjectEntry<?, ?, ?> entry,
+            Supplier<HybridTimestamp> notAfter,
+            Function<HybridTimestamp, Decoded<D>> decoding) {
+        try {
+            Decoded<D> decoded = decoding.apply(HybridTimestamp.MAX);
+            HybridTimestamp latest = decoded.latestTimestamp();
+            if (latest.equals(HybridTimestamp.ZERO) || latest.compareTo(notAfter.get()) <= 0) {
+                return decoded;
+            }
+        } catch (IncompatibleTypeException reason) { // thrown again below, unless a time before the value is too late
+        }
+        return decode(entry, notAfter.get(), decoding);
     }
 
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> boolean takesLater(

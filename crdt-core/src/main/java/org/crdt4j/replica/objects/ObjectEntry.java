@@ -48,8 +48,12 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /* whether the replica holds this entry under its name; saves a lookup for each change */
     boolean isIndexed;
 
+    /* whether the name is reserved for the library; saves reading the name for each change */
+    final boolean isInternal;
+
     ObjectEntry(String name, CrdtType<T, D, C> type, T crdt, ReplicaContext context) {
         this.name = name;
+        this.isInternal = Retirements.isInternal(name);
         this.type = type;
         this.crdt = crdt;
         this.context = context;

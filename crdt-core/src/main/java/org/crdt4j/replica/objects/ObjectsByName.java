@@ -2,8 +2,6 @@
 package org.crdt4j.replica.objects;
 
 import java.util.Collection;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectsByName {
 
     /* two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
-    private final Map<String, ObjectEntry<?, ?, ?>> byName = new ConcurrentHashMap<>();
+    private final NameTable byName = new NameTable();
     private final SortedObjects sorted = new SortedObjects();
 
     /** Returns the object with a name, null if there is none. */
     @Nullable
-    ObjectEntry<?, ?, ?> get(String name) {
+    public ObjectEntry<?, ?, ?> get(String name) {
         return byName.get(name);
     }
 
     /** Adds an object, replacing any other with its name. */
     void put(ObjectEntry<?, ?, ?> entry) {
-        unindex(byName.put(entry.name(), entry));
+        unindex(byName.put(entry));
         entry.isIndexed = true;
         sorted.put(entry);
     }

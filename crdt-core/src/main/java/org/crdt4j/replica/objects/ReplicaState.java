@@ -466,7 +466,9 @@ public final class ReplicaState {
     /** Must be called after every change of an object. */
     public void changed(ObjectEntry<?, ?, ?> entry) {
         visible.changed(entry);
-        if (entry.name().equals(Retirements.OBJECT) && entry.hold(Crdt::value) instanceof Collection<?> elements) {
+        if (entry.isInternal
+                && entry.name().equals(Retirements.OBJECT)
+                && entry.hold(Crdt::value) instanceof Collection<?> elements) {
             retirements.read(elements);
         }
     }

@@ -2,10 +2,10 @@
 package org.crdt4j.replica.protocol;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -35,12 +35,14 @@ public final class FreshEvents {
     private final ReplicaCounters counters;
     private final UnreadableObjects unreadable;
     private final LongConsumer checkOwn;
+    private final Supplier<HybridTimestamp> latestAcceptable;
 
     FreshEvents(ReplicaState state, ReplicaCounters counters, UnreadableObjects unreadable, LongConsumer checkOwn) {
         this.state = state;
         this.counters = counters;
         this.unreadable = unreadable;
         this.checkOwn = checkOwn;
+        this.latestAcceptable = state.clock()::latestAcceptable;
     }
 
     /* a decoded and checked part of an event */
@@ -115,7 +117,7 @@ public final class FreshEvents {
         if (origin.equals(state.id())) {
             checkOwn.accept(last);
         }
-        List<Part> decoded = decodeNew(push, state.clock().latestAcceptable());
+        List<Part> decoded = decodeNew(push, latestAcceptable);
         if (decoded.isEmpty()) {
             if (state.received().addInterval(origin, push.first(), last)) {
                 keep.accept(push);
@@ -133,7 +135,7 @@ public final class FreshEvents {
         apply(ready, push);
         keep.accept(push);
         counters.add(Metric.PUSHES_APPLIED);
-        return new Response(true, Collections.emptyIterator(), state.received().contiguous(origin) < last);
+        return state.received().contiguous(origin) < last ? Response.APPLIED_AFTER_GAP : Response.APPLIED;
     }
 
     /** Refuses an implausible event number. */
@@ -150,7 +152,7 @@ public final class FreshEvents {
                 .anyMatch(part -> state.rules()
                         .isHole(
                                 part.previous(),
-                                known(state.find(part.row().name()).orElse(null), push.origin())));
+                                known(state.objects().get(part.row().name()), push.origin())));
     }
 
     void restore(Message.Fresh push) {
@@ -160,7 +162,7 @@ public final class FreshEvents {
             throw WireInput.corrupt("own event " + push.first() + " after " + state.lastEvent());
         }
         /* while an object was unreadable, events were stored before their dependencies */
-        List<Part> parts = decodeNew(push, HybridTimestamp.MAX).stream()
+        List<Part> parts = decodeNew(push, () -> HybridTimestamp.MAX).stream()
                 .map(part ->
                         comesEarly(part, origin) ? new Kept(part.entry, part.message, part.context, early()) : part)
                 .toList();
@@ -184,11 +186,11 @@ public final class FreshEvents {
     }
 
     /* returns the parts that are not reflected on their objects yet */
-    private List<Part> decodeNew(Message.Fresh event, HybridTimestamp notAfter) {
+    private List<Part> decodeNew(Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
         List<Message.Part> parts = event.parts();
         List<Part> decoded = new ArrayList<>(parts.size());
         for (Message.Part part : parts) {
-            ObjectEntry<?, ?, ?> present = state.find(part.row().name()).orElse(null);
+            ObjectEntry<?, ?, ?> present = state.objects().get(part.row().name());
             if (part.last() > known(present, event.origin())) {
                 decoded.add(decode(unreadable.entryOf(part.row(), present), part, event, notAfter));
             }
@@ -197,10 +199,10 @@ public final class FreshEvents {
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Part decode(
-            ObjectEntry<T, D, C> entry, Message.Part part, Message.Fresh event, HybridTimestamp notAfter) {
+            ObjectEntry<T, D, C> entry, Message.Part part, Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
         try {
-            Decoded<D> content =
-                    LateTimes.decode(entry, notAfter, latest -> entry.decodeDelta(part.row(), state.codec(), latest));
+            Decoded<D> content = LateTimes.decodeDelta(
+                    entry, notAfter, latest -> entry.decodeDelta(part.row(), state.codec(), latest));
             return new Applied<>(entry, part, content);
         } catch (IncompatibleTypeException reason) {
             CausalContext context = unreadable.contextOf(part.row().content(), event.origin());

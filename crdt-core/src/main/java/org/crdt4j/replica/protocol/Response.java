@@ -27,6 +27,12 @@ public record Response(
 
     public static final Response NOTHING = new Response(false, Collections.emptyIterator());
 
+    /** The response to a new pushed event. */
+    static final Response APPLIED = new Response(true, Collections.emptyIterator());
+
+    /** The same, if an earlier event of its origin is missing. */
+    static final Response APPLIED_AFTER_GAP = new Response(true, Collections.emptyIterator(), true);
+
     /** The response to objects whose dependencies are missing. They are requested again after the next digest. */
     static final Response WAITING = new Response(false, Collections.emptyIterator(), false, true, null, null);
 
