@@ -5,16 +5,11 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
@@ -327,12 +322,6 @@ public final class CountStore implements DotStore<CountStore> {
         return index < 0 ? index - 1 : index + 1;
     }
 
-    private NavigableMap<ReplicaId, Entry> byOrigin() {
-        NavigableMap<ReplicaId, Entry> sorted = new TreeMap<>();
-        stream().forEach(entry -> sorted.put(entry.origin, entry));
-        return sorted;
-    }
-
     @Override
     public boolean isEmpty() {
         return numbers.length == 0;
@@ -419,40 +408,7 @@ public final class CountStore implements DotStore<CountStore> {
      */
     @Override
     public CountStore united(CountStore other, Reissue events) {
-        NavigableMap<ReplicaId, Entry> mine = byOrigin();
-        NavigableMap<ReplicaId, Entry> theirs = other.byOrigin();
-        List<Entry> differing = new ArrayList<>();
-        Set<ReplicaId> origins = new TreeSet<>(mine.keySet());
-        origins.addAll(theirs.keySet());
-        for (ReplicaId origin : origins) {
-            Entry here = mine.get(origin);
-            Entry there = theirs.get(origin);
-            boolean isZero = (here == null || here.isZero()) && (there == null || there.isZero());
-            if (!isZero && !Objects.equals(here, there)) {
-                if (here != null) {
-                    differing.add(here);
-                }
-                if (there != null) {
-                    differing.add(there);
-                }
-                mine.remove(origin);
-            }
-        }
-        if (differing.isEmpty()) {
-            return EMPTY;
-        }
-        Dot dot = events.next();
-        Entry own = mine.get(dot.replica());
-        BigInteger sum = BigInteger.valueOf(own == null ? 0 : own.total);
-        for (Entry entry : differing) {
-            events.replace(of(entry));
-            sum = sum.add(BigInteger.valueOf(entry.total)).subtract(BigInteger.valueOf(entry.resetTotal));
-        }
-        long total = sum.bitLength() < Long.SIZE ? sum.longValue() : sum.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
-        return of(
-                own == null
-                        ? new Entry(dot.replica(), dot.counter(), dot.counter(), total, 0, 0)
-                        : new Entry(own.origin, own.birth, dot.counter(), total, own.resetEvent, own.resetTotal));
+        return CountUnion.of(this, other, events);
     }
 
     /** Always includes entries that were reset, since a reset has no dot that shows whether the peer has it. */

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.counter;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.counter.CountStore.Entry;
+
+/** Merges the stores of two counters that have diverged, see {@link CountStore#united}. */
+final class CountUnion {
+
+    private CountUnion() {}
+
+    static CountStore of(CountStore store, CountStore other, Reissue events) {
+        NavigableMap<ReplicaId, Entry> mine = byOrigin(store);
+        NavigableMap<ReplicaId, Entry> theirs = byOrigin(other);
+        List<Entry> differing = new ArrayList<>();
+        Set<ReplicaId> origins = new TreeSet<>(mine.keySet());
+        origins.addAll(theirs.keySet());
+        for (ReplicaId origin : origins) {
+            Entry here = mine.get(origin);
+            Entry there = theirs.get(origin);
+            boolean isZero = (here == null || here.isZero()) && (there == null || there.isZero());
+            if (!isZero && !Objects.equals(here, there)) {
+                if (here != null) {
+                    differing.add(here);
+                }
+                if (there != null) {
+                    differing.add(there);
+                }
+                mine.remove(origin);
+            }
+        }
+        if (differing.isEmpty()) {
+            return CountStore.empty();
+        }
+        Dot dot = events.next();
+        Entry own = mine.get(dot.replica());
+        BigInteger sum = BigInteger.valueOf(own == null ? 0 : own.total());
+        for (Entry entry : differing) {
+            events.replace(CountStore.of(entry));
+            sum = sum.add(BigInteger.valueOf(entry.total())).subtract(BigInteger.valueOf(entry.resetTotal()));
+        }
+        long total = sum.bitLength() < Long.SIZE ? sum.longValue() : sum.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
+        return CountStore.of(
+                own == null
+                        ? new Entry(dot.replica(), dot.counter(), dot.counter(), total, 0, 0)
+                        : new Entry(
+                                own.origin(), own.birth(), dot.counter(), total, own.resetEvent(), own.resetTotal()));
+    }
+
+    private static NavigableMap<ReplicaId, Entry> byOrigin(CountStore store) {
+        NavigableMap<ReplicaId, Entry> sorted = new TreeMap<>();
+        store.entries().forEach(entry -> sorted.put(entry.origin(), entry));
+        return sorted;
+    }
+}
