@@ -116,6 +116,17 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
         return target.replicaContext().seen() == seen && target.take(known, seen);
     }
 
+    /**
+     * Joins the content of this delta into a live object. The caller must then add the context of this delta to that of the object.
+     *
+     * @param target the live object
+     */
+    public final void joinContentInto(CausalCrdt<S, ?> target) {
+        if (!joinInto(target)) {
+            target.join(new Causal<>(store(), CausalContext.empty()), seen());
+        }
+    }
+
     /** Returns the context for lookups only, without creating it. */
     DotCover seen() {
         CausalContext known = context;

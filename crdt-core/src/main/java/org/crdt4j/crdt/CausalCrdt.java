@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -32,8 +33,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     private S store;
     private @Nullable Owner owner;
     private @Nullable Consumer<? super C> observer;
-    private boolean joining;
-    private @Nullable C changeOfJoin;
+    private @Nullable AtomicReference<@Nullable C> changeOfJoin;
     private @Nullable DeltaCollector<S> collector;
     private @Nullable CausalCrdt<?, ?> parent;
 
@@ -168,17 +168,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Joins the content of a delta, for a caller that then adds the delta's context and more to the context of this object.
-     *
-     * @param delta the delta
-     */
-    public final void joinContent(Causal<S> delta) {
-        if (!delta.joinInto(this)) {
-            join(new Causal<>(delta.store(), CausalContext.empty()), delta.seen());
-        }
-    }
-
-    /**
      * Joins a delta whose sender has seen more than the delta's context shows, as a replica knows it of a peer.
      *
      * @param delta the sender's delta; its context is added to what this object has seen
@@ -218,16 +207,15 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
 
     private boolean join(Causal<S> delta, DotCover seen, DotCover senderSaw) {
         JoinScope scope = new JoinScope(seen, senderSaw, owner());
-        joining = true;
+        AtomicReference<@Nullable C> deferred = isObserved() ? new AtomicReference<>() : null;
+        changeOfJoin = deferred;
         try {
             store = join(store, delta.store(), scope);
         } finally {
-            joining = false;
+            changeOfJoin = null;
         }
         boolean grew = delta.addSeenTo(replicaContext.context());
-        C change = changeOfJoin;
-        changeOfJoin = null;
-        report(change);
+        report(deferred == null ? null : deferred.getPlain());
         return grew || scope.changed();
     }
 
@@ -346,8 +334,8 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @param change what changed, null if nothing did
      */
     protected final void report(@Nullable C change) {
-        if (joining) {
-            changeOfJoin = change;
+        if (changeOfJoin != null) {
+            changeOfJoin.setPlain(change);
         } else if (observer != null && change != null) {
             observer.accept(change);
         }

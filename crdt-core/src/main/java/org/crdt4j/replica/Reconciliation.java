@@ -101,7 +101,7 @@ final class Reconciliation implements Comparison {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepareTheirs(
             String name, CrdtType<T, D, C> type) {
         ReplicaContext surroundings = ReplicaContext.of(state.id(), state.clock(), () -> 0L);
-        return ObjectEntry.of(name, type, surroundings, state.batchLimits());
+        return ObjectEntry.of(name, type, surroundings);
     }
 
     private boolean isStillTheSame(VersionVector peerSaw) {

@@ -2,9 +2,11 @@
 package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -73,8 +75,6 @@ public final class ChangeIndex {
     /* the next event nearly always has the same origin */
     private @Nullable OriginEvents recent;
 
-    private int searches;
-
     /** Replaces an object's previous event of an origin with the latest one, which is already in its clock. */
     public void move(ReplicaId origin, long before, long after, ObjectEntry<?, ?, ?> entry) {
         line(origin).put(after, entry, before > 0);
@@ -100,14 +100,13 @@ public final class ChangeIndex {
 
     /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these objects. */
     public List<ObjectEntry<?, ?, ?>> since(VersionVector seen) {
-        List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>();
-        int search = ++searches;
+        Set<ObjectEntry<?, ?, ?>> changed = new LinkedHashSet<>();
         byOrigin.forEach((origin, line) -> line.events.forEachAbove(seen.get(origin), (event, entry) -> {
-            if (line.isLatest(event, entry) && entry.isFoundFirstIn(search)) {
+            if (line.isLatest(event, entry)) {
                 changed.add(entry);
             }
         }));
-        return changed;
+        return new ArrayList<>(changed);
     }
 
     /** Returns the latest event of an origin on any object, 0 if there is none. */

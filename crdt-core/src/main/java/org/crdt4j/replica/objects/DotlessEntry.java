@@ -22,7 +22,6 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** An object of a type without dots. Its state is usually joined whole, and it can be deleted only if it is operation-based. */
 public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectEntry<T, D, C> {
 
-    private final BatchLimits batchLimits;
-
-    DotlessEntry(String name, CrdtType<T, D, C> type, ReplicaContext context, BatchLimits batchLimits) {
+    DotlessEntry(String name, CrdtType<T, D, C> type, ReplicaContext context) {
         super(name, type, type.create(context), context);
-        this.batchLimits = batchLimits;
     }
 
     @Override
@@ -64,7 +60,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
                 type(),
                 clock().vector(),
                 leftOut,
-                new DeltaSplitter<>(type(), content, codec, batchLimits, lost));
+                new DeltaSplitter<>(type(), content, codec, batchLimits(), lost));
     }
 
     /** Returns the pieces of a local update, for peers that have all earlier events. */
@@ -75,7 +71,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
                 type(),
                 clock().vector(),
                 leftOut,
-                new DeltaSplitter<>(type(), delta, codec, batchLimits, null));
+                new DeltaSplitter<>(type(), delta, codec, batchLimits(), null));
     }
 
     @Override
@@ -86,7 +82,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     @Override
     @SuppressWarnings("unchecked")
     ObjectEntry<T, D, C> with(Object content, ReplicaContext context) {
-        ObjectEntry<T, D, C> copied = new DotlessEntry<>(name(), type(), context, batchLimits);
+        ObjectEntry<T, D, C> copied = new DotlessEntry<>(name(), type(), context);
         copied.crdt().join((D) content);
         return copied;
     }

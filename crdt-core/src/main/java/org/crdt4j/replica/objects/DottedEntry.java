@@ -19,7 +19,6 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.DotCount;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
@@ -30,19 +29,15 @@ import org.jspecify.annotations.Nullable;
 public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
         extends ObjectEntry<T, Causal<S>, C> {
 
-    private final BatchLimits batchLimits;
-
     /* null until a row needs it: small objects are sent whole */
     private @Nullable RemovalLog removals;
 
-    DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context, BatchLimits batchLimits) {
-        this(name, type, type.create(context), context, batchLimits);
+    DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context) {
+        this(name, type, type.create(context), context);
     }
 
-    private DottedEntry(
-            String name, CausalType<T, S, C> type, T crdt, ReplicaContext context, BatchLimits batchLimits) {
+    private DottedEntry(String name, CausalType<T, S, C> type, T crdt, ReplicaContext context) {
         super(name, type, crdt, context);
-        this.batchLimits = batchLimits;
     }
 
     /* not stored in a second field, since there may be a million entries */
@@ -101,7 +96,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public boolean isTooLarge(VersionVector peerSaw) {
-        return isNewTo(peerSaw) && DotLimit.isExceeded(batchLimits.partDots(), this::forEachDot);
+        return isNewTo(peerSaw) && DotLimit.isExceeded(batchLimits().partDots(), this::forEachDot);
     }
 
     private boolean isNewTo(VersionVector peerSaw) {
@@ -118,7 +113,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
             S unseen = isNew ? store : store.since(peerSaw);
             CausalContext leftOut =
                     known != null ? known : CausalContext.of(store).minus(CausalContext.of(unseen));
-            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, batchLimits, lost);
+            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, batchLimits(), lost);
             return LargeRow.pieces(name(), causalType(), reflected, leftOut, slices, codec);
         });
     }
@@ -163,7 +158,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
-        return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits.listedRuns(), this::forEachDot);
+        return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits().listedRuns(), this::forEachDot);
     }
 
     @Override
@@ -180,7 +175,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     @SuppressWarnings("unchecked")
     ObjectEntry<T, Causal<S>, C> with(Object content, ReplicaContext context) {
         T copied = causalType().over(context, (S) content);
-        return new DottedEntry<>(name(), causalType(), copied, context, batchLimits);
+        return new DottedEntry<>(name(), causalType(), copied, context);
     }
 
     /* only the live map knows which entries have expired */
@@ -201,7 +196,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     private boolean isLarge(S store) {
         DotCount dots = new DotCount();
         store.forEachDot(dots);
-        return dots.count() > batchLimits.wholeDots();
+        return dots.count() > batchLimits().wholeDots();
     }
 
     @Override
@@ -227,7 +222,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     void joinContent(Causal<S> content) {
-        crdt().joinContent(content);
+        content.joinContentInto(crdt());
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one object: its dots are the replica's events, and all events that the replica has received count as seen. */
@@ -51,6 +52,10 @@ public class ObjectContext implements ReplicaContext {
         DotCover seen = state.rules().receiverSaw(objectClock, state.received());
         VersionVector uncovered = floor;
         return uncovered == null ? seen : uncovered.or(seen);
+    }
+
+    final BatchLimits batchLimits() {
+        return state.batchLimits();
     }
 
     /** Returns the events that are reflected on the object although neither its clock nor the version covers them; usually empty. */

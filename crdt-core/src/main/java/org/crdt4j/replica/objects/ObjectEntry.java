@@ -42,7 +42,6 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     private final ReplicaContext context;
     private long countedHigh;
     private long countedLow;
-    private int foundIn;
     private boolean isCounted = true;
 
     /* whether the replica holds this entry under its name; saves a lookup for each change */
@@ -60,17 +59,17 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     }
 
     public static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> of(
-            String name, CrdtType<T, D, C> type, ReplicaContext context, BatchLimits batchLimits) {
+            String name, CrdtType<T, D, C> type, ReplicaContext context) {
         return type instanceof CausalType<?, ?, ?> causal
-                ? causal(name, causal, context, batchLimits)
-                : new DotlessEntry<>(name, type, context, batchLimits);
+                ? causal(name, causal, context)
+                : new DotlessEntry<>(name, type, context);
     }
 
     /* a causal type's live objects are causal, which the compiler cannot see here */
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> causal(
-            String name, CausalType<?, ?, ?> causal, ReplicaContext context, BatchLimits batchLimits) {
-        return (ObjectEntry<T, D, C>) new DottedEntry(name, causal, context, batchLimits);
+            String name, CausalType<?, ?, ?> causal, ReplicaContext context) {
+        return (ObjectEntry<T, D, C>) new DottedEntry(name, causal, context);
     }
 
     public final String name() {
@@ -123,6 +122,11 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
 
     public final MutableCausalContext clock() {
         return context.context();
+    }
+
+    /** Returns the limits for rows, which are those of the replica. */
+    final BatchLimits batchLimits() {
+        return context instanceof ObjectContext surroundings ? surroundings.batchLimits() : BatchLimits.STANDARD;
     }
 
     /** Returns the reflected events that neither the clock nor the version covers, see {@link ObjectContext}. */
@@ -304,13 +308,6 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /** Whether the object had visible content when its fingerprint was last computed. */
     public final boolean isVisible() {
         return countedHigh != 0 || countedLow != 0;
-    }
-
-    /** Whether a search visits this object for the first time; each search has its own number. */
-    final boolean isFoundFirstIn(int search) {
-        boolean isFirst = foundIn != search;
-        foundIn = search;
-        return isFirst;
     }
 
     /** Returns the live object if it is operation-based. */

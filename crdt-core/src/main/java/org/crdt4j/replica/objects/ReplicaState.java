@@ -265,7 +265,7 @@ public final class ReplicaState {
     /** Creates an object that is not added to this replica yet. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
             String name, CrdtType<T, D, C> type) {
-        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()), batchLimits);
+        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()));
     }
 
     /** Returns a copy of an object that is not part of this replica, but takes event numbers from it. */

@@ -342,7 +342,7 @@ public final class UnreadableObjects {
         Reading(UnreadableEntry unreadable, CrdtType<T, D, C> type) {
             this.unreadable = unreadable;
             this.messages = unreadable.messages();
-            this.entry = ObjectEntry.of(unreadable.name(), type, context, state.batchLimits());
+            this.entry = ObjectEntry.of(unreadable.name(), type, context);
         }
 
         void decode(Message message) {

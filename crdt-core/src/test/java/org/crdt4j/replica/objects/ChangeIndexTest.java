@@ -17,7 +17,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
@@ -147,7 +146,7 @@ class ChangeIndexTest {
 
     private static ObjectEntry<?, ?, ?> object(String name) {
         ReplicaContext context = ReplicaContext.of(ReplicaId.of(9), new HybridClock(() -> Instant.EPOCH));
-        return ObjectEntry.of(name, AddWinsSet.<String>type(), context, BatchLimits.STANDARD);
+        return ObjectEntry.of(name, AddWinsSet.<String>type(), context);
     }
 
     @Test

@@ -14,7 +14,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 /** Runs of events in lock step with a plain tree. Replay one history with {@code -Dtest=EventRunsTest -Dcrdt4j.seed=SEED}. */
@@ -27,7 +26,7 @@ class EventRunsTest {
     static {
         ReplicaContext context = ReplicaContext.of(ReplicaId.of(9), new HybridClock(() -> Instant.EPOCH));
         for (int i = 0; i < OBJECTS.length; i++) {
-            OBJECTS[i] = ObjectEntry.of("object" + i, ResettableCounter.type(), context, BatchLimits.STANDARD);
+            OBJECTS[i] = ObjectEntry.of("object" + i, ResettableCounter.type(), context);
         }
     }
 

@@ -17,7 +17,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
 /** Both indexes in lock step with a plain tree. Replay one history with {@code -Dtest=ObjectsByNameTest -Dcrdt4j.seed=SEED}. */
@@ -44,7 +43,7 @@ class ObjectsByNameTest {
     }
 
     private void put(String name) {
-        ObjectEntry<?, ?, ?> entry = ObjectEntry.of(name, ResettableCounter.type(), CONTEXT, BatchLimits.STANDARD);
+        ObjectEntry<?, ?, ?> entry = ObjectEntry.of(name, ResettableCounter.type(), CONTEXT);
         objects.put(entry);
         tree.put(name, entry);
     }
