@@ -29,8 +29,8 @@ final class Efforts {
     private static final Effort TEXT = new Effort(1, 10, 10, 300, 2 * GIB);
 
     private static final Effort OBJECTS = new Effort(1, 3, 5, 300, 2 * GIB);
-    /** The path of an update is long: with two cores, the JVM needs two seconds to compile it. */
-    private static final Effort UPDATES = new Effort(1, 6, 5, 400, 2 * GIB);
+    /** The path of an update is long: with two cores, the JVM needs three seconds to compile it. */
+    private static final Effort UPDATES = new Effort(1, 9, 7, 400, 2 * GIB);
 
     private static final Effort QUICK_OBJECTS = new Effort(1, 2, 3, 250, 2 * GIB);
 

@@ -115,17 +115,22 @@ public final class ReplicaProbe {
         List<Measure> measures = List.of(Measure.REGISTER_HEAP, Measure.COUNTER_HEAP, Measure.SMALL_SET_HEAP);
         for (int kind = 0; kind < measures.size(); kind++) {
             try (Replica replica = Replica.builder("kind").open()) {
-                long before = GraphLayout.parseInstance(replica).totalSize();
-                for (int i = 0; i < OF_A_KIND; i++) {
-                    OurObjects.make(replica, 3 * i + kind);
-                }
-                replica.digest();
-                long after = GraphLayout.parseInstance(replica).totalSize();
+                long before = heapWithMore(replica, kind, 0);
+                long after = heapWithMore(replica, kind, OF_A_KIND);
                 ours(measures.get(kind), 0, (after - before) / OF_A_KIND);
             }
             long plain = GraphLayout.parseInstance(PlainObjects.ofAKind(kind, OF_A_KIND))
                     .totalSize();
             entries.add(Results.entry(measures.get(kind), 0, Contender.FLOOR.name(), plain / OF_A_KIND));
         }
+    }
+
+    /* Called twice, since the first objects also fill the buffer of recent events, which has a fixed size. */
+    private static long heapWithMore(Replica replica, int kind, int first) {
+        for (int i = first; i < first + OF_A_KIND; i++) {
+            OurObjects.make(replica, 3 * i + kind);
+        }
+        replica.digest();
+        return GraphLayout.parseInstance(replica).totalSize();
     }
 }

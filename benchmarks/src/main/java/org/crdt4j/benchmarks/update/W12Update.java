@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.update;
 
-import java.util.Random;
+import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -27,7 +28,6 @@ import org.openjdk.jmh.annotations.Warmup;
         jvmArgsAppend = {"-Xms5g", "-Xmx5g"})
 public class W12Update {
 
-    private static final int ORDER = 1 << 16;
     private static final int ELEMENTS = 16;
     private static final int MESSAGES = 10_000;
 
@@ -44,17 +44,13 @@ public class W12Update {
         public int size;
 
         Updates updates;
-        private final int[] order = new int[ORDER];
-        private int next;
+        private final SplittableRandom random = new SplittableRandom(12);
+        private int picks;
 
         /** Creates them. */
         @Setup(Level.Trial)
         public void build() throws Exception {
             updates = contender.updates(size, isPushed());
-            Random random = new Random(12);
-            for (int i = 0; i < ORDER; i++) {
-                order[i] = random.nextInt(size);
-            }
         }
 
         boolean isPushed() {
@@ -62,11 +58,12 @@ public class W12Update {
         }
 
         int next() {
-            return order[next++ & ORDER - 1];
+            picks++;
+            return (int) ((random.nextLong() >>> Integer.SIZE) * size >>> Integer.SIZE);
         }
 
         int element() {
-            return next & ELEMENTS - 1;
+            return picks & ELEMENTS - 1;
         }
     }
 
@@ -86,10 +83,11 @@ public class W12Update {
 
         private byte[][] pushes = {};
 
-        /** Creates new messages. */
+        /** Creates new messages. They are copied to lie close together, so that reading one costs no cache miss, as after reading a socket. */
         @Setup(Level.Invocation)
         public void makeMessages() {
             pushes = updates.pushes(MESSAGES);
+            Arrays.setAll(pushes, index -> pushes[index].clone());
         }
     }
 
