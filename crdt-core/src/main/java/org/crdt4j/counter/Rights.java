@@ -101,7 +101,6 @@ public final class Rights implements Delta<Rights> {
         return balances;
     }
 
-    /** Returns the join; this object if the other delta adds nothing. */
     /**
      * Returns this state with a replica's changes since an earlier state under another identity. The old identity transfers to the new one the
      * rights that these changes have used.
@@ -127,6 +126,7 @@ public final class Rights implements Delta<Rights> {
                 : split;
     }
 
+    /** Returns the join; this object if the other delta adds nothing. */
     @Override
     public Rights join(Rights other) {
         MaxVector<Grant> joinedGiven = given.join(other.given);

@@ -139,7 +139,6 @@ public final class Tally implements Delta<Tally> {
         return raised == mine ? this : of(raised);
     }
 
-    /** Returns the join; this object if the other tally adds nothing. */
     /**
      * Returns this tally with what a replica has counted since an earlier one under another identity.
      *
@@ -156,6 +155,7 @@ public final class Tally implements Delta<Tally> {
         return split;
     }
 
+    /** Returns the join; this object if the other tally adds nothing. */
     @Override
     public Tally join(Tally other) {
         Maxima mine = counts();

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -204,12 +205,44 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         }
     }
 
+    /** The delivery that an executor continues. Only its first run does anything. */
+    final class Task implements Runnable {
+
+        private final AtomicBoolean isStarted = new AtomicBoolean();
+
+        /* set while the task is being submitted */
+        private volatile @Nullable Thread submitting = Thread.currentThread();
+
+        @Override
+        public void run() {
+            if (!isStarted.compareAndSet(false, true)) {
+                return;
+            }
+            /* on a direct executor, a further task would only deepen the stack */
+            boolean mayYield = submitting != Thread.currentThread() && yields();
+            int calls = 0;
+            while (callNext()) {
+                if (mayYield && ++calls == CALLS_OF_A_TASK) {
+                    hand(executor());
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Whether the {@link #executor} gets a new task after some calls, so that its other tasks can run. */
+    boolean yields() {
+        return true;
+    }
+
     /** Passes the delivery from the current thread to an executor. */
-    final void hand(Executor executor) {
+    final Task hand(Executor executor) {
         calling = null;
+        Task task = new Task();
         try {
-            executor.execute(this::callSome);
+            executor.execute(task);
         } catch (RuntimeException | Error refusal) { // the next change retries
+            task.isStarted.set(true);
             lock.lock();
             try {
                 stop();
@@ -221,16 +254,8 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
                     "the executor for listeners refuses to call them: " + size() + " calls wait",
                     refusal);
         }
-    }
-
-    /* runs on an executor, which may have other tasks too */
-    private void callSome() {
-        for (int calls = 0; calls < CALLS_OF_A_TASK; calls++) {
-            if (!callNext()) {
-                return;
-            }
-        }
-        hand(executor());
+        task.submitting = null;
+        return task;
     }
 
     private static void callNothing() {}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>A local change: the thread that makes it, before the mutator returns. If listeners of earlier changes are still running and do not return
- * quickly, the mutator does not wait, and the node's thread or the JDK's common pool makes the call. A writer never runs those of another one.
+ * quickly, the mutator does not wait, and the node's thread or the JDK's common pool makes the call.
  * <li>A change from a peer: the thread that calls {@link Replica#receive}. A GossipNode uses a separate thread, so that no listener blocks the network.
  *   <li>With a {@link ReplicaBuilder#listenerExecutor}: that executor, for all changes.
  * </ul>
@@ -38,7 +38,7 @@ public final class ListenerCalls {
 
     /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners */
     private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
-    private volatile @Nullable CallbackQueue ofListeners;
+    private volatile @Nullable ListenerQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
 
@@ -123,8 +123,16 @@ public final class ListenerCalls {
         }
     }
 
+    /** Waits a few seconds for the calls that writers have left to the common pool, whose threads would not keep the JVM alive. */
+    void awaitLeftCalls() {
+        ListenerQueue callbacks = ofListeners;
+        if (callbacks != null && callbacks.hasLeftCalls()) {
+            awaitListeners(Duration.ofSeconds(5));
+        }
+    }
+
     CallbackQueue forListeners(ListenerQueue.Merged rest) {
-        CallbackQueue callbacks = new ListenerQueue(isKept, new ForListeners(), rest);
+        ListenerQueue callbacks = new ListenerQueue(isKept, new ForListeners(), rest);
         ofListeners = callbacks;
         queues.add(callbacks);
         return callbacks;

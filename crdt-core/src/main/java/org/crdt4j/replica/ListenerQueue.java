@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of all listeners of a replica. A thread makes the calls for its own changes, and never those of another thread. If earlier calls
+ * The calls of all listeners of a replica. A thread makes the calls for its own changes, not those of another thread. If earlier calls
  * are still being made, it waits briefly for its turn, and otherwise leaves its calls to an executor.
  */
 final class ListenerQueue extends CallbackQueue {
@@ -86,6 +86,23 @@ final class ListenerQueue extends CallbackQueue {
         return given == null ? executors.spare() : given;
     }
 
+    /* a new task could wait long in a busy common pool, and no writer would be there to notice */
+    @Override
+    boolean yields() {
+        return executors.given() != null;
+    }
+
+    /** Whether writers have left calls to the spare executor that are not made yet. */
+    boolean hasLeftCalls() {
+        lock.lock();
+        try {
+            boolean isExecutorCalling = isDelivering() && current == null;
+            return executors.given() == null && (size() > 0 || isExecutorCalling);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Override
     long limit() {
         return current != null ? current.end : turns.isEmpty() ? assigned : turns.getFirst().start;
@@ -142,18 +159,16 @@ final class ListenerQueue extends CallbackQueue {
             return; // a listener has made a change, whose calls follow
         }
         Executor executor = executors.instead(fromPeer);
-        boolean hasCalled = false;
         while (takeTurn(executor == null)) {
-            hasCalled = true;
             boolean more = true;
             while (more) {
                 more = callNext();
             }
         }
         if (beginIfDue(fromPeer)) {
-            hand(executor == null ? executor() : executor);
-            if (hasCalled && executors.given() == null) {
-                awaitLeftCalls();
+            Task task = hand(executor == null ? executor() : executor);
+            if (executors.given() == null && !awaitLeftCalls()) {
+                task.run(); // does nothing unless the common pool has had no free thread all this time
             }
         }
     }
@@ -202,11 +217,11 @@ final class ListenerQueue extends CallbackQueue {
         return isInTime;
     }
 
-    /* Other writers have given up because of this thread's listener. If their listeners are quick, they are done when this one returns. */
-    private void awaitLeftCalls() {
+    /* Writers have left calls to the executor. If their listeners are quick, they are done when this thread returns. */
+    private boolean awaitLeftCalls() {
         lock.lock();
         try {
-            boolean unused = awaitBriefly(idle, () -> !isDelivering());
+            return awaitBriefly(idle, () -> !isDelivering());
         } finally {
             lock.unlock();
         }

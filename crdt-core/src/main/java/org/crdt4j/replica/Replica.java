@@ -305,12 +305,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     @Override
-    public Subscription onLocalEvent(Consumer<? super LocalEvent> sink) {
+    public Subscription onConfirmedPush(Consumer<byte[]> sink) {
         Objects.requireNonNull(sink, "sink");
-        synchronized (lock) {
-            replicaLock.checkReady();
-            return updates.addSink(sink);
-        }
+        return updates.addSink(event -> sink.accept(event.message()), true);
+    }
+
+    @Override
+    public Subscription onLocalEvent(Consumer<? super LocalEvent> sink) {
+        return updates.addSink(sink, false);
     }
 
     /**

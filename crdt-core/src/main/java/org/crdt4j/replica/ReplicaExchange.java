@@ -55,6 +55,16 @@ public sealed interface ReplicaExchange permits Replica {
     Subscription onPush(Consumer<byte[]> sink);
 
     /**
+     * Like {@link #onPush}, for a transport that subscribes at its first connection and then exchanges digests, as a GossipNode does. If the
+     * replica has written since it reopened its storage, the sink gets nothing until a peer has compared versions, and that peer gets the
+     * changes with an answer. So a restored backup sends no event under a number that peers know for another change.
+     *
+     * @param sink receives the bytes; called outside of any lock
+     * @return ends it
+     */
+    Subscription onConfirmedPush(Consumer<byte[]> sink);
+
+    /**
      * Like {@link #onPush}, with the event numbers, for a log that must not lose any change.
      *
      * @param sink receives the changes in order; called outside of any lock

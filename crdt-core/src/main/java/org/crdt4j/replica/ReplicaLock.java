@@ -118,6 +118,7 @@ final class ReplicaLock {
         } finally {
             closing.unlock();
         }
+        calls.awaitLeftCalls();
     }
 
     void checkReady() {

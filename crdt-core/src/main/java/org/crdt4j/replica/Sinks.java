@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
  */
 final class Sinks<T> {
 
-    private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks) {}
+    private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks, BooleanSupplier isPaused) {}
 
     private final ListenerCalls calls;
     private final Listeners listeners;
@@ -26,7 +27,12 @@ final class Sinks<T> {
     }
 
     Subscription add(Consumer<? super T> code) {
-        Sink<T> added = new Sink<>(new Recipient<>(code), calls.forSink());
+        return add(code, () -> false);
+    }
+
+    /** Adds a sink that misses the items which are published while it is paused. */
+    Subscription add(Consumer<? super T> code, BooleanSupplier isPaused) {
+        Sink<T> added = new Sink<>(new Recipient<>(code), calls.forSink(), isPaused);
         sinks.add(added);
         return () -> {
             added.recipient.leave();
@@ -48,7 +54,7 @@ final class Sinks<T> {
         for (Sink<T> sink : sinks) {
             if (sink.callbacks.isFull()) {
                 calls.dropped.incrementAndGet();
-            } else {
+            } else if (!sink.isPaused.getAsBoolean()) {
                 sink.callbacks.add(listeners.call(sink.recipient, () -> sink.recipient.accept(news)));
             }
         }

@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -91,8 +92,13 @@ final class Updates {
         }
     }
 
-    Subscription addSink(Consumer<? super LocalEvent> sink) {
-        return sinks.add(sink);
+    /** Adds a sink; a cautious one gets no events while earlier ones are unconfirmed and unsent. */
+    Subscription addSink(Consumer<? super LocalEvent> sink, boolean isCautious) {
+        Objects.requireNonNull(sink, "sink");
+        synchronized (replicaLock.lock) {
+            replicaLock.checkReady();
+            return isCautious ? sinks.add(sink, state.unconfirmed::areUnsent) : sinks.add(sink);
+        }
     }
 
     boolean hasSinks() {

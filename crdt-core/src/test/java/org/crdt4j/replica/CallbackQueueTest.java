@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ class CallbackQueueTest {
     private final Deque<Runnable> network = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private Executor node;
+    private Executor pool = spare::add;
     private long now;
     private final CallbackQueue callbacks = new ListenerQueue(() -> true, new Executors(), new NothingMerged());
 
@@ -37,7 +39,7 @@ class CallbackQueueTest {
 
         @Override
         public Executor spare() {
-            return spare::add;
+            return pool;
         }
     }
 
@@ -121,19 +123,45 @@ class CallbackQueueTest {
         assertEquals(List.of("of another thread"), told);
     }
 
-    @Test
-    void writerWithoutANode_neitherWaitsForABlockedListenerNorRunsThatOfAnotherWriter() {
+    private void leaveCalls() {
         change(false, () -> {
             changeElsewhere(tell("second"));
             changeElsewhere(tell("third"));
             change(false, tell("fourth"));
         });
-        assertEquals(List.of(), told);
-        spare.remove().run();
-        assertEquals(List.of("second", "third", "fourth"), told);
+    }
+
+    @Test
+    void writerWithoutANode_neitherWaitsForABlockedListenerNorRunsThatOfAnotherWriter() {
+        List<List<String>> madeByThePool = new ArrayList<>();
+        pool = task -> {
+            assertEquals(List.of(), told);
+            CompletableFuture.runAsync(task, each -> new Thread(each).start()).join();
+            madeByThePool.add(List.copyOf(told));
+        };
+        leaveCalls();
+        assertEquals(List.of(List.of("second", "third", "fourth")), madeByThePool);
+    }
+
+    @Test
+    void poolWithoutAFreeThread_stopsNoListener() {
+        leaveCalls();
         change(false, tell("fifth"));
+        assertEquals(List.of("second", "third", "fourth", "fifth"), told);
+        spare.remove().run();
         assertEquals(4, told.size());
-        assertTrue(spare.isEmpty());
+    }
+
+    @Test
+    void directExecutor_makesAnyNumberOfCallsInOneTask() {
+        int[] tasks = {0};
+        node = task -> {
+            tasks[0]++;
+            task.run();
+        };
+        change(true, Collections.nCopies(1_000, tell("call")).toArray(Runnable[]::new));
+        assertEquals(1_000, told.size());
+        assertEquals(1, tasks[0]);
     }
 
     @Test

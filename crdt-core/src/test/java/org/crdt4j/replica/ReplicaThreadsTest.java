@@ -364,6 +364,26 @@ class ReplicaThreadsTest {
     }
 
     @Test
+    void close_waitsForTheCallsThatWritersHaveLeft() {
+        SpoilableStorage disk = new SpoilableStorage();
+        Replica replica = Replica.builder("eu").storage(disk).open();
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+        CompletableFuture<Void> closing = new CompletableFuture<>();
+        disk.closing = () -> closing.complete(null);
+        AtomicInteger calls = new AtomicInteger();
+        replica.counter("sold").onChange(change -> {
+            entered.complete(null);
+            closing.join();
+            calls.incrementAndGet();
+        });
+        threads.execute(() -> replica.counter("sold").increment());
+        entered.join();
+        replica.counter("sold").increment();
+        replica.close();
+        assertEquals(2, calls.get());
+    }
+
+    @Test
     void closingTheStorage_holdsNoLockOfTheReplica() {
         SpoilableStorage disk = new SpoilableStorage();
         Replica replica = Replica.builder("eu").storage(disk).open();

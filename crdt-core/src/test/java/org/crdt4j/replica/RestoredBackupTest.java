@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,91 @@ class RestoredBackupTest {
         assertEquals(before, changes.size(), "listeners only receive the other history");
         assertNotEquals(EU, restored.id());
         assertEquals(1, restored.stats().divergences());
+    }
+
+    private static void assertSales(int sales, Replica restored, Replica peer) {
+        Talk.among(restored, peer);
+        for (Replica replica : List.of(restored, peer)) {
+            assertEquals(sales, replica.counter("sold").value());
+            replica.checkInvariants();
+        }
+    }
+
+    @Test
+    void shorterHistory_isFoundInASetThatThePeerHasChangedToo() {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(5);
+        shop.us.set("orders").add("of the peer");
+        sell(restored, "new", 40);
+        assertSales(55, restored, shop.us);
+    }
+
+    @Test
+    void shorterHistory_isFoundWhenItsEventsAreNoLongerKept() {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(5);
+        sell(restored, "new", 2_100);
+        assertSales(2_115, restored, shop.us);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shorterHistory_isFoundInAScanAndInPieces(boolean isScan) {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(20);
+        Replica peer = Replica.builder("peer")
+                .retention(Duration.ZERO)
+                .batchLimits(isScan ? BatchLimits.STANDARD : BatchLimits.STANDARD.withParts(64, 4))
+                .open();
+        Talk.among(shop.us, peer);
+        if (isScan) {
+            peer.set("gone").add("soon");
+            peer.set("gone").delete();
+            Talk.among(shop.us, peer);
+            assertEquals(1, peer.stats().collected());
+        }
+        sell(restored, "new", 40);
+        assertSales(70, restored, peer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 1_000})
+    void shorterHistory_isFoundByTheTotalOfACounterWithoutDots(int amount) {
+        Shop shop = new Shop();
+        IntStream.range(0, 5).forEach(step -> shop.eu.pnCounter("hits").increment(amount));
+        Replica restored = shop.restoreAfter(0);
+        IntStream.range(0, 40).forEach(step -> restored.pnCounter("hits").increment());
+        Talk.among(restored, shop.us);
+        assertEquals(5 * amount + 40, shop.us.pnCounter("hits").value());
+    }
+
+    @Test
+    void pushesBeforeTheFirstDigest_mixNothingInEitherDirection() {
+        Shop shop = new Shop();
+        Replica restored = shop.restoreAfter(5);
+        sell(restored, "new", 40);
+        restored.onConfirmedPush(shop.us::receive);
+        restored.counter("hits").increment();
+        restored.receive(Talk.push(shop.us, peer -> peer.set("orders").remove("lost3")));
+        assertSales(55, restored, shop.us);
+        assertEquals(54, restored.set("orders").size());
+        restored.counter("hits").increment();
+        assertEquals(2, shop.us.counter("hits").value());
+    }
+
+    @Test
+    void droppedObjectThatACopyStillHas_isNoProof() {
+        Storage disk = new InMemoryStorage();
+        open(EU, disk).close();
+        Replica eu =
+                Replica.builder("eu").storage(disk).retention(Duration.ZERO).open();
+        eu.set("cart").add("milk");
+        Replica seeded = open(EU.nextIncarnation(), copy(disk));
+        eu.set("cart").delete();
+        eu.digest();
+        Talk.among(eu, seeded);
+        assertEquals(EU, eu.id());
+        assertEquals(Set.of(), seeded.names());
     }
 
     @Test

@@ -236,23 +236,6 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return crdt().unite(theirs.crdt().frozenStore());
     }
 
-    /** Whether a pushed delta and a row both have content under a dot, and that content differs. */
-    public boolean differ(Message.Row pushed, Message.Row row, DotCover dot, Codec codec) {
-        Supplier<S> delta = () ->
-                decodeDelta(pushed, codec, HybridTimestamp.MAX).value().store().within(dot);
-        S one = delta.get();
-        S other = decode(row, codec, HybridTimestamp.MAX).value().store().within(dot);
-        return isOnlyDots(one)
-                && isOnlyDots(other)
-                && !one.equals(other)
-                && one.equals(delta.get()); // values need not have an equals method
-    }
-
-    /* each part of a text also has its removals of absent characters */
-    private boolean isOnlyDots(S part) {
-        return !CausalContext.of(part).isEmpty() && part.within(DotCover.NONE).isEmpty();
-    }
-
     @Override
     boolean isEmpty() {
         return crdt().isEmpty();

@@ -413,6 +413,7 @@ public final class ReplicaState {
                         && entry.floor().isEmpty())
                 .toList();
         for (ObjectEntry<?, ?, ?> entry : dropped) {
+            unconfirmed.dropped(entry);
             forget(entry);
             objects.remove(entry);
             VersionVector last = entry.clock().vector();

@@ -34,13 +34,17 @@ public final class UnconfirmedEvents {
     /**
      * An object before its first change.
      *
+     * @param entry the object
      * @param event this replica's last event on it
      * @param content its content, from which a counter splits its total; null if it was too large or is not needed
      */
-    private record Before(long event, @Nullable Object content) {}
+    private record Before(
+            ObjectEntry<?, ?, ?> entry,
+            long event,
+            @Nullable Object content) {}
 
     private final ReplicaState state;
-    private final Map<ObjectEntry<?, ?, ?>, Before> changed = new LinkedHashMap<>();
+    private final Map<String, Before> changed = new LinkedHashMap<>();
 
     /* the first event after the opening; null once the numbers are confirmed */
     private @Nullable Dot first;
@@ -70,12 +74,20 @@ public final class UnconfirmedEvents {
     }
 
     private void remember(ObjectEntry<?, ?, ?> entry) {
-        if (obstacle != null) {
+        Before known = changed.get(entry.name());
+        if (obstacle != null || (known != null && known.entry == entry)) {
             return;
-        } else if (changed.size() == MOST_OBJECTS) {
+        }
+        changed.put(entry.name(), new Before(entry, entry.clock().contiguous(state.id()), earlierContent(entry)));
+        if (changed.size() > MOST_OBJECTS) {
             end();
-        } else if (!changed.containsKey(entry)) {
-            changed.put(entry, new Before(entry.clock().contiguous(state.id()), earlierContent(entry)));
+        }
+    }
+
+    /** Records that an empty object was dropped. Its events are then in the floor, where they cannot be moved. */
+    void dropped(ObjectEntry<?, ?, ?> entry) {
+        if (first != null && obstacle == null && entry.clock().contiguous(state.id()) >= first.counter()) {
+            end();
         }
     }
 
@@ -135,9 +147,12 @@ public final class UnconfirmedEvents {
 
     /** Returns a version without the events. */
     public VersionVector without(VersionVector version) {
-        return CausalContext.of(version)
-                .minus(events(state.id(), first(), state.lastEvent()))
-                .vector();
+        return CausalContext.of(version).minus(numbers()).vector();
+    }
+
+    /** Returns the numbers of the events, if they {@link #exist}. */
+    CausalContext numbers() {
+        return events(state.id(), first(), state.lastEvent());
     }
 
     /** Whether there are events that can still be moved to another identity. */
@@ -156,11 +171,11 @@ public final class UnconfirmedEvents {
         checkSeparate(from.counter());
         ReplicaId old = from.replica();
         Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> renamed = new LinkedHashMap<>();
-        changed.forEach((entry, before) -> {
-            if (entry.clock().contiguous(old) >= from.counter()) {
-                renamed.put(entry, renamed(entry, before, new Renaming(from, next)));
+        for (Before before : changed.values()) {
+            if (before.entry.clock().contiguous(old) >= from.counter()) {
+                renamed.put(before.entry, renamed(before.entry, before, new Renaming(from, next)));
             }
-        });
+        }
         long last = state.lastEvent();
         end();
         state.received().forget(events(old, from.counter(), last));
@@ -186,8 +201,7 @@ public final class UnconfirmedEvents {
                 new MutableCausalContext(entry.clock().snapshot().minus(events(old, before.event + 1, last)));
         clock.fill(renaming.next(), last);
         try {
-            /* a retirement names its own event, and a dropped object has left its events in the floor */
-            if (entry.name().equals(Retirements.OBJECT) || !state.contains(entry)) {
+            if (entry.name().equals(Retirements.OBJECT)) { // a retirement names its own event
                 throw new Renaming.Unsupported();
             }
             ObjectEntry<T, D, C> renamed =
@@ -195,11 +209,10 @@ public final class UnconfirmedEvents {
             renamed.raiseFloor(entry.floor());
             return renamed;
         } catch (Renaming.Unsupported | ArithmeticException failure) {
-            obstacle = "the storage of replica " + old
-                    + " is an earlier state: peers know other"
-                    + " events after " + (renaming.first().counter() - 1) + ". Its changes of '" + entry.name() + "' ("
-                    + entry.type().name() + ") since it was opened cannot be moved to a new identity. Read what it has"
-                    + " written, start it with an empty storage, and write that again";
+            obstacle = "the storage of replica " + old + " is an earlier state: peers know other events from "
+                    + renaming.first().counter() + " on. Its changes of '" + entry.name() + "' since it was opened"
+                    + " cannot be moved to a new identity. Read what it has written, start it with an empty storage,"
+                    + " and write that again";
             throw new DuplicateReplicaException(obstacle);
         }
     }

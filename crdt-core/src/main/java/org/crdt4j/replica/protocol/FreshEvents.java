@@ -229,6 +229,9 @@ public final class FreshEvents {
         if (part.context.isOnlyOf(origin)) {
             return false;
         }
+        if (state.unconfirmed.areUnsent() && part.context.max(state.id()) >= state.unconfirmed.first()) {
+            return true; // it may refer to other events with these numbers
+        }
         for (ReplicaId seen : part.context.origins()) {
             if (!seen.equals(origin) && state.rules().isHole(part.context.max(seen), known(part.entry, seen))) {
                 return true;

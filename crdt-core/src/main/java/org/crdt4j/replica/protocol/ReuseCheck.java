@@ -4,13 +4,10 @@ package org.crdt4j.replica.protocol;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.DottedEntry;
-import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.objects.Contradictions;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnconfirmedEvents;
 import org.jspecify.annotations.Nullable;
@@ -20,21 +17,24 @@ final class ReuseCheck {
 
     /* A peer that knows more events of this replica than it has made is a proof, which Synchronizer finds. A peer that knows events which were
      * never sent is not: it may have started from a copy of this storage. So this replica requests the objects that these events have changed,
-     * and compares them with its own events. Until then it neither answers nor joins rows, since either would remove content. */
+     * and compares them with its own. Until then it neither answers nor joins rows, since either would remove content. */
 
     private static final int MOST_REQUESTS = 10;
 
+    /* a message of an answer */
+    private record Part(Message.AnswerId answer, int index) {}
+
     private final ReplicaState state;
     private final UnconfirmedEvents events;
+    private final Contradictions contradictions;
     private final Replies replies;
+    private final Set<Part> compared = new HashSet<>();
     private int requests;
-
-    /* the messages without a contradiction, as answer and index */
-    private final Set<List<Object>> compared = new HashSet<>();
 
     ReuseCheck(ReplicaState state, Replies replies) {
         this.state = state;
         this.events = state.unconfirmed;
+        this.contradictions = new Contradictions(state);
         this.replies = replies;
     }
 
@@ -46,112 +46,85 @@ final class ReuseCheck {
      */
     @Nullable
     Response intercept(Message message) {
-        if (!events.isOpen()) {
+        VersionVector theirs = events.isOpen() ? versionIn(message) : null;
+        if (theirs == null) {
             return null;
-        } else if (message instanceof Message.Digest digest) {
-            return onVersion(digest.version());
-        } else if (message instanceof Message.Pull pull) {
-            return onVersion(pull.version());
-        } else if (message instanceof Message.Check check) {
-            return replies.matches(check) ? onVersion(state.version()) : null;
-        } else if (message instanceof Message.Rows rows) {
-            return onRows(rows);
-        } else if (message instanceof Message.Advance end) {
-            return onEnd(end);
-        } else if (message instanceof Message.Piece piece) {
-            confirm(piece.header());
-        } else if (message instanceof Message.RangeDigest digest) {
-            if (Audit.isAudit(digest.range())) {
-                return onVersion(digest.range().header());
-            }
-            confirm(digest.range().header());
         }
-        return null;
-    }
-
-    private @Nullable Response onVersion(VersionVector theirs) {
-        if (isInDoubt(theirs) && requests++ < MOST_REQUESTS) {
-            return Response.replying(List.of(replies.pullRows(events.without(state.shortVersion()))));
-        }
-        confirm(theirs);
-        return null;
-    }
-
-    private boolean isInDoubt(VersionVector theirs) {
         long known = theirs.get(state.id());
         events.checkSeparate(known);
-        return events.areUnsent() && known >= events.first() && known <= state.lastEvent();
-    }
-
-    /* a peer that lacks earlier events confirms nothing */
-    private void confirm(VersionVector theirs) {
-        long known = theirs.get(state.id());
-        events.checkSeparate(known);
-        if (known >= events.first() - 1 && known <= state.lastEvent()) {
+        if (known < events.first() - 1 || known > state.lastEvent()) {
+            return null; // the peer lacks earlier events and confirms nothing, or it has the proof
+        }
+        Response response = known >= events.first() && events.areUnsent() ? examine(message) : null;
+        if (response == null) {
             events.end();
         }
+        return response;
     }
 
-    private @Nullable Response onRows(Message.Rows rows) {
-        if (!isInDoubt(rows.header())) {
-            return null;
+    private @Nullable VersionVector versionIn(Message message) {
+        if (message instanceof Message.Digest digest) {
+            return digest.version();
+        } else if (message instanceof Message.Pull pull) {
+            return pull.version();
+        } else if (message instanceof Message.Check check) {
+            return replies.matches(check) ? state.version() : null;
+        } else if (message instanceof Message.Rows rows) {
+            return rows.header();
+        } else if (message instanceof Message.Piece piece) {
+            return piece.header();
+        } else if (message instanceof Message.Advance end) {
+            return end.header();
+        } else if (message instanceof Message.RangeDigest digest) {
+            return digest.range().header();
         }
-        for (Message.Row row : rows.rows()) {
-            if (contradicts(row)) {
-                throw new DuplicateReplicaException("a peer has other changes of '" + row.name()
-                        + "' under the event numbers of replica " + state.id());
-            }
+        return message instanceof Message.RangeRows rows ? rows.seen() : null;
+    }
+
+    /* returns null if there is no proof, and nothing more to compare */
+    private @Nullable Response examine(Message message) {
+        if (message instanceof Message.Rows rows) {
+            rows.rows().forEach(row -> check(row, true));
+            return requests > 0 ? noted(rows) : null;
+        } else if (message instanceof Message.Piece piece) {
+            check(piece.row(), piece.isLast());
+            Message closing = piece.closing();
+            return requests == 0 ? null : closing == null ? Response.NOTHING : examine(closing);
+        } else if (message instanceof Message.RangeRows rows) {
+            rows.rows().forEach(row -> check(row, true));
+            return requests == 0 ? null : finish(rows.range().high().isEmpty());
+        } else if (message instanceof Message.Advance end) {
+            long parts = compared.stream()
+                    .filter(part -> part.answer.equals(end.answer()))
+                    .count();
+            compared.clear();
+            return requests == 0 ? null : finish(parts == end.total());
+        } else if (message instanceof Message.RangeDigest scan && !scan.range().isComparison() && requests > 0) {
+            return Response.replying(List.of(replies.rangePull(scan.range())));
         }
-        if (requests == 0) {
-            confirm(rows.header());
-            return null;
+        return requests++ < MOST_REQUESTS
+                ? Response.replying(List.of(replies.pullRows(events.without(state.shortVersion()))))
+                : null;
+    }
+
+    private void check(Message.Row row, boolean isWhole) {
+        if (contradictions.existIn(row, isWhole)) {
+            throw new DuplicateReplicaException("a peer has other changes of '" + row.name()
+                    + "' under the event numbers of replica " + state.id());
         }
-        compared.add(List.of(rows.answer(), rows.index()));
+    }
+
+    private Response noted(Message.Rows rows) {
+        compared.add(new Part(rows.answer(), rows.index()));
         return Response.NOTHING;
     }
 
-    private @Nullable Response onEnd(Message.Advance end) {
-        if (requests == 0 || !isInDoubt(end.header())) {
-            confirm(end.header());
-            return null;
+    /* the rows were not joined, so a digest starts the exchange again */
+    private Response finish(boolean isComplete) {
+        if (!isComplete) {
+            return Response.NOTHING;
         }
-        if (compared.stream().filter(each -> each.contains(end.answer())).count() == end.total()) {
-            events.end();
-        }
-        compared.clear();
-        return events.isOpen() ? Response.NOTHING : Response.replying(List.of(replies.digest(false)));
-    }
-
-    /* compares the last event of this replica on the peer's object with the event that has this number here */
-    private boolean contradicts(Message.Row row) {
-        long number = row.clock().get(state.id());
-        if (number < events.first()) {
-            return false;
-        }
-        ObjectEntry<?, ?, ?> entry = state.find(row.name()).orElse(null);
-        if (entry == null || entry.clock().contiguous(state.id()) < number) {
-            return true;
-        }
-        Message.Fresh event = state.recentEvents().find(state.id(), number);
-        if (event == null) {
-            return false;
-        }
-        for (Message.Part part : event.parts()) {
-            if (part.row().name().equals(row.name()) && part.last() == number) {
-                return differs(entry, part.row(), row, number);
-            }
-        }
-        return true;
-    }
-
-    /* later events of other replicas can change what is stored under a dot, such as the reset of a counter */
-    private boolean differs(ObjectEntry<?, ?, ?> entry, Message.Row pushed, Message.Row row, long number) {
-        try {
-            return entry instanceof DottedEntry<?, ?, ?> dotted
-                    && entry.clock().vector().covers(row.clock())
-                    && dotted.differ(pushed, row, CausalContext.of(state.id(), number), state.codec());
-        } catch (CrdtException unreadable) { // refused and counted when the row is joined
-            return false;
-        }
+        events.end();
+        return Response.replying(List.of(replies.digest(false)));
     }
 }

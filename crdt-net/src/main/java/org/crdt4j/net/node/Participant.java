@@ -100,7 +100,7 @@ interface Participant {
 
         @Override
         public Subscription onPush(Consumer<byte[]> sink) {
-            return replica.onPush(sink);
+            return replica.onConfirmedPush(sink);
         }
 
         @Override
