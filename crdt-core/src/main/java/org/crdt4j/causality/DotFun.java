@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value for each dot: the store of registers. Immutable; usually it has a single entry.
@@ -20,16 +21,42 @@ import java.util.function.Predicate;
  */
 public final class DotFun<V> implements DotStore<DotFun<V>> {
 
-    /* Parallel arrays, dots ascending, never modified after construction. */
+    private static final DotFun<?> EMPTY = new DotFun<>(new Object[0]);
 
-    private static final DotFun<?> EMPTY = new DotFun<>(new Dot[0], new Object[0]);
+    /* Nearly every store has one dot, which is kept in these fields: arrays and a Dot would take 64 bytes more. */
+    private final @Nullable ReplicaId origin;
+    private final long counter;
+    private final @Nullable Object only;
 
-    private final Dot[] dots;
-    private final Object[] values;
+    /* for any other number of dots: each dot followed by its value, ascending */
+    private final Object @Nullable [] pairs;
 
-    private DotFun(Dot[] dots, Object[] values) {
-        this.dots = dots;
-        this.values = values;
+    private DotFun(Dot dot, Object value) {
+        this.origin = dot.replica();
+        this.counter = dot.counter();
+        this.only = value;
+        this.pairs = null;
+    }
+
+    private DotFun(Object[] pairs) {
+        this.origin = null;
+        this.counter = 0;
+        this.only = null;
+        this.pairs = pairs;
+    }
+
+    /* takes the first pairs of an array, which the caller no longer uses */
+    private static <V> DotFun<V> of(Object[] pairs, int size) {
+        return switch (size) {
+            case 0 -> empty();
+            case 1 -> new DotFun<>((Dot) pairs[0], pairs[1]);
+            default -> new DotFun<>(2 * size == pairs.length ? pairs : Arrays.copyOf(pairs, 2 * size));
+        };
+    }
+
+    private void copy(int index, Object[] target, int at) {
+        target[2 * at] = dot(index);
+        target[2 * at + 1] = value(index);
     }
 
     /**
@@ -52,8 +79,7 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * @return the function
      */
     public static <V> DotFun<V> of(Dot dot, V value) {
-        return new DotFun<>(
-                new Dot[] {Objects.requireNonNull(dot, "dot")}, new Object[] {Objects.requireNonNull(value, "value")});
+        return new DotFun<>(Objects.requireNonNull(dot, "dot"), Objects.requireNonNull(value, "value"));
     }
 
     /**
@@ -74,9 +100,12 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
                 throw new IllegalArgumentException("dots must be ascending: " + dots);
             }
         }
-        return dots.isEmpty()
-                ? empty()
-                : new DotFun<>(dots.toArray(new Dot[0]), List.copyOf(values).toArray());
+        Object[] pairs = new Object[2 * dots.size()];
+        for (int index = 0; index < dots.size(); index++) {
+            pairs[2 * index] = dots.get(index);
+            pairs[2 * index + 1] = Objects.requireNonNull(values.get(index), "value");
+        }
+        return of(pairs, dots.size());
     }
 
     /**
@@ -85,7 +114,7 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * @return how many there are
      */
     public int size() {
-        return dots.length;
+        return pairs == null ? 1 : pairs.length / 2;
     }
 
     /**
@@ -95,7 +124,14 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * @return the dot
      */
     public Dot dot(int index) {
-        return dots[index];
+        checkIndex(index);
+        return pairs == null ? new Dot(Objects.requireNonNull(origin), counter) : (Dot) pairs[2 * index];
+    }
+
+    private void checkIndex(int index) {
+        if (index < 0 || index >= size()) {
+            throw new ArrayIndexOutOfBoundsException("index " + index + " of " + size() + " dots");
+        }
     }
 
     /**
@@ -106,7 +142,8 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      */
     @SuppressWarnings("unchecked")
     public V value(int index) {
-        return (V) values[index];
+        checkIndex(index);
+        return (V) (pairs == null ? Objects.requireNonNull(only) : pairs[2 * index + 1]);
     }
 
     /**
@@ -115,8 +152,8 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * @return the values in the ascending order of their dots; equal values of different dots are repeated
      */
     public List<V> values() {
-        List<V> list = new ArrayList<>(values.length);
-        for (int index = 0; index < values.length; index++) {
+        List<V> list = new ArrayList<>(size());
+        for (int index = 0; index < size(); index++) {
             list.add(value(index));
         }
         return Collections.unmodifiableList(list);
@@ -124,7 +161,7 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
 
     @Override
     public boolean isEmpty() {
-        return dots.length == 0;
+        return size() == 0;
     }
 
     @Override
@@ -139,7 +176,8 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
 
     @Override
     public void forEachDot(DotConsumer action) {
-        for (Dot dot : dots) {
+        for (int index = 0; index < size(); index++) {
+            Dot dot = dot(index);
             action.accept(dot.replica(), dot.counter());
         }
     }
@@ -149,42 +187,30 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         if (this == other) {
             return this;
         }
-        Dot[] newDots = new Dot[dots.length + other.dots.length];
-        Object[] newValues = new Object[newDots.length];
+        Object[] joined = new Object[2 * (size() + other.size())];
         int size = 0;
         int kept = 0;
         int mine = 0;
         int theirs = 0;
-        while (mine < dots.length || theirs < other.dots.length) {
-            int order = mine == dots.length
-                    ? 1
-                    : theirs == other.dots.length ? -1 : dots[mine].compareTo(other.dots[theirs]);
+        while (mine < size() || theirs < other.size()) {
+            int order =
+                    mine == size() ? 1 : theirs == other.size() ? -1 : dot(mine).compareTo(other.dot(theirs));
             boolean keep = order == 0
                     || (order < 0
-                            ? !scope.theirs().covers(dots[mine])
-                            : !scope.mine().covers(other.dots[theirs]));
+                            ? !scope.theirs().covers(dot(mine))
+                            : !scope.mine().covers(other.dot(theirs)));
             if (keep) {
-                newDots[size] = order <= 0 ? dots[mine] : other.dots[theirs];
-                newValues[size++] = order <= 0 ? values[mine] : other.values[theirs];
+                (order <= 0 ? this : other).copy(order <= 0 ? mine : theirs, joined, size++);
                 kept += order <= 0 ? 1 : 0;
             }
             mine += order <= 0 ? 1 : 0;
             theirs += order >= 0 ? 1 : 0;
         }
-        if (kept == dots.length && size == kept) {
+        if (kept == size() && size == kept) {
             return this;
         }
         scope.markChanged();
-        return trimmed(newDots, newValues, size);
-    }
-
-    private DotFun<V> trimmed(Dot[] newDots, Object[] newValues, int size) {
-        if (size == 0) {
-            return empty();
-        }
-        return size == newDots.length
-                ? new DotFun<>(newDots, newValues)
-                : new DotFun<>(Arrays.copyOf(newDots, size), Arrays.copyOf(newValues, size));
+        return of(joined, size);
     }
 
     @Override
@@ -199,16 +225,14 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * @return the remaining entries; this object if all pass
      */
     public DotFun<V> keepingDots(Predicate<Dot> test) {
-        Dot[] newDots = new Dot[dots.length];
-        Object[] newValues = new Object[dots.length];
+        Object[] kept = new Object[2 * size()];
         int size = 0;
-        for (int index = 0; index < dots.length; index++) {
-            if (test.test(dots[index])) {
-                newDots[size] = dots[index];
-                newValues[size++] = values[index];
+        for (int index = 0; index < size(); index++) {
+            if (test.test(dot(index))) {
+                copy(index, kept, size++);
             }
         }
-        return size == dots.length ? this : trimmed(newDots, newValues, size);
+        return size == size() ? this : of(kept, size);
     }
 
     /** Returns the distinct values of both. A removal, which is a write without a value, is dropped if there is a value. */
@@ -232,17 +256,17 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
     @SuppressWarnings("unchecked")
     public DotFun<V> retimed(Retiming writes) {
         List<Integer> late = new ArrayList<>();
-        for (int index = 0; index < values.length; index++) {
-            if (values[index] instanceof Timed write && writes.isDue(dot(index), write.time())) {
+        for (int index = 0; index < size(); index++) {
+            if (value(index) instanceof Timed write && writes.isDue(dot(index), write.time())) {
                 late.add(index);
             }
         }
-        late.sort(Comparator.comparing(index -> ((Timed) values[index]).time()));
+        late.sort(Comparator.comparing(index -> ((Timed) value(index)).time()));
         List<Dot> newDots = new ArrayList<>();
         List<V> newValues = new ArrayList<>();
         for (int index : late) {
             newDots.add(writes.replace(dot(index)));
-            newValues.add((V) ((Timed) values[index]).notAfter(writes.now()));
+            newValues.add((V) ((Timed) value(index)).notAfter(writes.now()));
         }
         return late.isEmpty() ? empty() : of(newDots, newValues);
     }
@@ -250,20 +274,22 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
     @Override
     public boolean equals(Object object) {
         return object instanceof DotFun<?> other
-                && Arrays.equals(dots, other.dots)
-                && Arrays.equals(values, other.values);
+                && counter == other.counter
+                && Objects.equals(origin, other.origin)
+                && Objects.equals(only, other.only)
+                && Arrays.equals(pairs, other.pairs);
     }
 
     @Override
     public int hashCode() {
-        return 31 * Arrays.hashCode(dots) + Arrays.hashCode(values);
+        return pairs == null ? 31 * dot(0).hashCode() + value(0).hashCode() : Arrays.hashCode(pairs);
     }
 
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("{");
-        for (int index = 0; index < dots.length; index++) {
-            text.append(index == 0 ? "" : ", ").append(dots[index]).append('=').append(values[index]);
+        for (int index = 0; index < size(); index++) {
+            text.append(index == 0 ? "" : ", ").append(dot(index)).append('=').append(value(index));
         }
         return text.append('}').toString();
     }
