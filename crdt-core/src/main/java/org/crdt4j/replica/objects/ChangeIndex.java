@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeIndex {
 
     /* When an object changes again, its previous number stays as a stale entry, which the object's clock identifies. Stale entries are removed
-     * together once they are as many as the current ones. So recording a change needs no search. */
+     * once they are as many as the current ones, a portion with each of the next changes. So a change needs no search, and none takes long. */
 
     private static final int FEW = 32;
+    private static final int RUNS_OF_A_PORTION = 32;
 
     /** The events of one replica. */
     private static final class OriginEvents {
@@ -30,6 +31,9 @@ public final class ChangeIndex {
         final EventRuns events = new EventRuns();
         private int superseded;
 
+        /* the number with which the cleaning continues, -1 if none is in progress */
+        private long cleanFrom = -1;
+
         OriginEvents(ReplicaId origin) {
             this.origin = origin;
         }
@@ -37,22 +41,31 @@ public final class ChangeIndex {
         void put(long event, ObjectEntry<?, ?, ?> entry, boolean isAgain) {
             events.put(event, entry);
             if (isAgain && ++superseded > events.size() / 2 + FEW) {
-                clean();
+                beginCleaning();
             }
+            clean(RUNS_OF_A_PORTION);
         }
 
         /** Removes an event; returns whether no event is left. */
         boolean remove(long event) {
             events.remove(event);
-            if (superseded >= events.size()) {
-                clean();
+            boolean isAllStale = superseded >= events.size();
+            if (isAllStale) {
+                beginCleaning();
             }
+            clean(isAllStale ? Integer.MAX_VALUE : RUNS_OF_A_PORTION);
             return events.isEmpty();
         }
 
-        private void clean() {
-            events.retain(this::isLatest);
+        private void beginCleaning() {
+            cleanFrom = 0;
             superseded = 0;
+        }
+
+        private void clean(int runs) {
+            if (cleanFrom >= 0) {
+                cleanFrom = events.retain(cleanFrom, runs, this::isLatest);
+            }
         }
 
         long last() {

@@ -171,22 +171,37 @@ public final class EventRuns {
         }
     }
 
-    /** Removes all events that do not meet a condition. */
-    void retain(Condition condition) {
-        Run[] before = runs;
-        int runsBefore = count;
-        bounds = new long[1];
-        runs = new Run[] {new Run(SHORTEST)};
-        count = 1;
-        size = 0;
-        for (int place = 0; place < runsBefore; place++) {
-            Run run = before[place];
+    /**
+     * Removes the events that do not meet a condition from some runs.
+     *
+     * @param from a number in the first of these runs
+     * @param most the number of runs
+     * @return the number with which to continue, -1 after the last run
+     */
+    long retain(long from, int most, Condition condition) {
+        int low = place(from);
+        int high = low + Math.min(most, count - low);
+        EventRuns kept = new EventRuns();
+        for (int place = low; place < high; place++) {
+            Run run = runs[place];
             for (int at = 0; at < run.size; at++) {
                 if (condition.holds(run.numbers[at], run.objects[at])) {
-                    put(run.numbers[at], run.objects[at]);
+                    kept.put(run.numbers[at], run.objects[at]);
                 }
             }
+            size -= run.size;
         }
+        long next = high < count ? bounds[high] : -1;
+        kept.bounds[0] = bounds[low];
+        int end = low + kept.count; // full runs need no more places than the old ones
+        System.arraycopy(kept.runs, 0, runs, low, kept.count);
+        System.arraycopy(kept.bounds, 0, bounds, low, kept.count);
+        System.arraycopy(runs, high, runs, end, count - high);
+        System.arraycopy(bounds, high, bounds, end, count - high);
+        Arrays.fill(runs, count - (high - end), count, null); // so that they can be garbage-collected
+        count -= high - end;
+        size += kept.size;
+        return next;
     }
 
     int size() {

@@ -64,6 +64,23 @@ class EventRunsTest {
         }
     }
 
+    @Test
+    void retain_readsOnlyItsPortion_andMayEmptyIt() {
+        for (long number = 1; number <= 10_000; number++) {
+            put(number, OBJECTS[0]);
+        }
+        List<Long> read = new ArrayList<>();
+        long next = runs.retain(3_000, 4, (event, object) -> !read.add(event));
+        assertEquals(4 * 256, read.size());
+        assertEquals(read.get(read.size() - 1) + 1, next);
+        read.forEach(tree::remove);
+        put(3_000, OBJECTS[1]);
+        assertEquals(tree.size(), runs.size());
+        check(3_000, "inside");
+        check(next, "behind");
+        checkAbove(0, "all");
+    }
+
     /* first it grows, most of it in order; then it shrinks to nothing; both several times */
     private void run(Random random, String name) {
         int late = 1 + random.nextInt(20);
@@ -80,7 +97,9 @@ class EventRunsTest {
             }
             if (step % 500 == 250) {
                 long odd = random.nextInt(2);
-                runs.retain((event, object) -> event % 2 == odd);
+                for (long from = 0; from >= 0; ) {
+                    from = runs.retain(from, 1 + random.nextInt(3), (event, object) -> event % 2 == odd);
+                }
                 tree.keySet().removeIf(event -> event % 2 != odd);
             }
             check(number, name);
