@@ -35,16 +35,25 @@ final class DirectoryLock implements Closeable {
 
         private final Path directory;
 
+        /* null until the directory is locked */
+        private volatile @Nullable LockFile file;
+
         Holder(Path directory) {
             this.directory = directory;
         }
 
-        /* A directory that was deleted while it was in use may leave its key to a new one, which has no lock file yet. */
+        /* A directory that was deleted while it was in use may leave its key to a new one. That has no lock file, or as a copy another one. */
         boolean hasLost(Object key, Path newer) throws IOException {
-            return !Files.exists(newer.resolve(NAME))
-                    && !(Files.exists(directory) && keyOf(directory).equals(key));
+            Path theirs = newer.resolve(NAME);
+            LockFile own = file;
+            boolean isOtherFile =
+                    !Files.exists(theirs) || (own != null && !own.key().equals(keyOf(theirs)));
+            return isOtherFile && !(Files.exists(directory) && keyOf(directory).equals(key));
         }
     }
+
+    /* While the channel is open, no other file gets the key, even if this one is deleted. */
+    private record LockFile(Object key, FileChannel channel) {}
 
     /* The system derives the start of a process from a clock that may be adjusted. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
@@ -71,9 +80,10 @@ final class DirectoryLock implements Closeable {
         }
         boolean locked = false;
         try {
-            FileChannel channel = lock(directory);
+            LockFile file = lock(directory);
+            holder.file = file;
             locked = true;
-            return new DirectoryLock(key, holder, channel);
+            return new DirectoryLock(key, holder, file.channel());
         } finally {
             if (!locked) {
                 IN_USE.remove(key, holder);
@@ -81,7 +91,7 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    private static FileChannel lock(Path directory) throws IOException {
+    private static LockFile lock(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -95,8 +105,9 @@ final class DirectoryLock implements Closeable {
                 throw inUse(directory, "by process " + holder.get().pid());
             }
             write(channel, holderText(ProcessHandle.current(), file));
+            LockFile held = new LockFile(keyOf(file), channel);
             locked = true;
-            return channel;
+            return held;
         } finally {
             if (!locked) {
                 channel.close();

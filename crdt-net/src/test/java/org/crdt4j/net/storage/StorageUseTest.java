@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -264,6 +266,32 @@ final class StorageUseTest {
             holder.destroyForcibly().waitFor();
         }
         open(directory).close();
+    }
+
+    private static Object numberOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    /* many file systems give the next directory the number of the deleted one */
+    @Test
+    void copyWithTheNumberOfADirectoryThatWasDeletedInUse_isNotInUse() throws IOException {
+        Path deleted = Files.createDirectory(directory.resolve("deleted"));
+        Object number = numberOf(deleted);
+        DirectoryLock forgotten = DirectoryLock.of(deleted);
+        byte[] lock = Files.readAllBytes(deleted.resolve(DirectoryLock.NAME));
+        /* on Linux an open file keeps the directory in which it is, so it is moved out first */
+        Files.move(deleted.resolve(DirectoryLock.NAME), directory.resolve("old lock"));
+        Files.delete(deleted);
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        for (int more = 0; more < 200 && !Objects.equals(number, numberOf(copy)); more++) {
+            copy = Files.createDirectory(directory.resolve("copy" + more));
+        }
+        Files.write(copy.resolve(DirectoryLock.NAME), lock);
+        DirectoryLock taken = DirectoryLock.of(copy);
+        forgotten.close();
+        Path moved = Files.move(copy, directory.resolve("moved"));
+        assertThrows(IllegalStateException.class, () -> DirectoryLock.of(moved));
+        taken.close();
     }
 
     @Test
