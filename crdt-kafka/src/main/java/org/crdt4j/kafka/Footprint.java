@@ -28,11 +28,15 @@ final class Footprint {
         return bytes.get();
     }
 
-    /** Encodes the replica, but only if the bound has doubled: so the cost is constant for each change. */
-    synchronized void measure(Replica replica) {
+    /**
+     * Encodes the replica, but only if the bound has doubled: so the cost is constant for each change.
+     *
+     * @return the bound without the messages that were added meanwhile
+     */
+    synchronized long measure(Replica replica) {
         long before = bytes.get();
         if (before <= 2 * measured) {
-            return;
+            return before;
         }
         long sum = 0;
         try {
@@ -41,9 +45,10 @@ final class Footprint {
                 sum += messages.next().length;
             }
         } catch (IllegalStateException closed) { // meanwhile
-            return;
+            return before;
         }
         measured = sum;
         bytes.addAndGet(sum - before);
+        return sum;
     }
 }

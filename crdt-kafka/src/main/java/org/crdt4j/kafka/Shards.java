@@ -290,8 +290,13 @@ final class Shards {
         if (bytes() <= limits.bytes() / 2) {
             return false;
         }
-        open.values().forEach(shard -> shard.footprint.measure(shard.replica));
-        return !fits();
+        /* changes that are made while the shards are measured may replace each other too, so they count the next time */
+        long size = counted()
+                .mapToLong(shard -> open.get(shard.partition) == shard
+                        ? shard.footprint.measure(shard.replica)
+                        : shard.footprint.bytes())
+                .sum();
+        return size > limits.bytes();
     }
 
     private List<Shard> byAge() {
