@@ -82,7 +82,9 @@ final class Absorbing {
     /** Inserts new elements if their parent is placed, and returns whether it did. */
     boolean insert(Span span, DotCover seen) {
         /* without a record of what was seen, the elements may already be here */
-        if (seen == DotCover.NONE || !waiting.isEmpty() || !isNew(span, seen)) {
+        if (seen == DotCover.NONE
+                || !waiting.isEmpty()
+                || !Elements.isUnknown(span.origin(), span.first(), span.last(), seen)) {
             return false;
         }
         long name = order.authors().find(span.origin(), span.first());
@@ -94,12 +96,6 @@ final class Absorbing {
         }
         place(span);
         return true;
-    }
-
-    /** Removes elements if they are all in one visible run, and returns whether it did. */
-    boolean remove(Removal removal) {
-        long end = endOfPlaced(removal.origin(), removal.first(), removal.last());
-        return end == removal.last() && remove(removal.origin(), removal.first(), end);
     }
 
     /** Removes the elements of intervals that are present, and collects the others. */
@@ -126,11 +122,6 @@ final class Absorbing {
         CausalContext absent() {
             return absent == null ? CausalContext.empty() : absent.snapshot();
         }
-    }
-
-    private static boolean isNew(Span span, DotCover seen) {
-        return !seen.covers(span.origin(), span.first())
-                && seen.alikeUntil(span.origin(), span.first(), span.last()) == span.last();
     }
 
     /* Returns the last number up to `high` in the run that contains `low`, or low - 1 if that element is absent. */

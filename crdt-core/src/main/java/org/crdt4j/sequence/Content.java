@@ -56,8 +56,6 @@ abstract class Content {
     /** Converts an array of units to a string or a list. */
     abstract Object insertedOf(Object units);
 
-    abstract boolean isSame(Object units, Object others);
-
     final Object slice(Object units, int from, int to) {
         Object part = make(to - from);
         System.arraycopy(units, from, part, 0, to - from);
@@ -87,11 +85,6 @@ abstract class Content {
         @Override
         Object make(int length) {
             return new char[length];
-        }
-
-        @Override
-        boolean isSame(Object units, Object others) {
-            return Arrays.equals((char[]) units, (char[]) others);
         }
 
         @Override
@@ -166,11 +159,6 @@ abstract class Content {
         @Override
         void clear(Object units, int from, int to) {
             Arrays.fill((Object[]) units, from, to, null);
-        }
-
-        @Override
-        boolean isSame(Object units, Object others) {
-            return Arrays.equals((Object[]) units, (Object[]) others);
         }
 
         @Override

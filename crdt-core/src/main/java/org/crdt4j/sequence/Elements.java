@@ -76,28 +76,35 @@ final class Elements {
         return changed == null ? listed : List.copyOf(changed.values());
     }
 
-    /** Returns the maximal spans, ascending by name. */
+    /** Returns the result of {@link #merged}, and caches it. */
     List<Span> longestSpans() {
         List<Span> known = longest;
         if (known == null) {
-            List<Span> all = spans();
-            known = areLongest(all)
-                    ? all
-                    : stretches().stream().map(stretch -> stretch.span(content)).toList();
+            known = merged();
             longest = known;
         }
         return known;
     }
 
-    private static boolean areLongest(List<Span> spans) {
-        Span last = null;
-        for (Span span : spans) {
-            if (last != null && last.isContinuedBy(span)) {
-                return false;
-            }
-            last = span;
+    /** Returns the maximal spans, ascending by name. They are the same for equal sets. */
+    List<Span> merged() {
+        List<Span> all = spans();
+        if (all.size() < 2) {
+            return all;
         }
-        return true;
+        List<Span> merged = new ArrayList<>();
+        for (int start = 0; start < all.size(); ) {
+            int end = start + 1;
+            int length = all.get(start).length();
+            while (end < all.size()
+                    && all.get(end - 1).isContinuedBy(all.get(end))
+                    && length <= Integer.MAX_VALUE - all.get(end).length()) {
+                length += all.get(end++).length();
+            }
+            merged.add(end == start + 1 ? all.get(start) : Span.merge(all.subList(start, end), length, content));
+            start = end;
+        }
+        return merged;
     }
 
     /** Returns the span of a single insert, or null if there is anything else. */
@@ -152,25 +159,8 @@ final class Elements {
             Map.Entry<Dot, Span> before = changed.floorEntry(new Dot(origin, number));
             return before == null ? null : before.getValue();
         }
-        int at = positionAfter(origin, number);
+        int at = Span.countUpTo(listed, origin, number);
         return at == 0 ? null : listed.get(at - 1);
-    }
-
-    /* returns how many spans of the list begin at or before a name */
-    private int positionAfter(ReplicaId origin, long number) {
-        int low = 0;
-        int high = listed.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            Span span = listed.get(middle);
-            int order = span.origin().compareTo(origin);
-            if (order < 0 || (order == 0 && span.first() <= number)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 
     /** Returns the last number before the next present element, at most {@code high}. */
@@ -180,7 +170,7 @@ final class Elements {
             Map.Entry<Dot, Span> entry = changed.higherEntry(new Dot(origin, low));
             next = entry == null ? null : entry.getValue();
         } else {
-            int at = positionAfter(origin, low);
+            int at = Span.countUpTo(listed, origin, low);
             next = at == listed.size() ? null : listed.get(at);
         }
         return next != null && next.origin().equals(origin) ? Math.min(high, next.first() - 1) : high;
@@ -365,7 +355,7 @@ final class Elements {
         return isUnknown[0];
     }
 
-    private static boolean isUnknown(ReplicaId origin, long low, long high, DotCover seen) {
+    static boolean isUnknown(ReplicaId origin, long low, long high, DotCover seen) {
         return !seen.covers(origin, low) && seen.alikeUntil(origin, low, high) == high;
     }
 
@@ -411,22 +401,5 @@ final class Elements {
             }
         }
         return new Elements(content, part, removedElsewhere);
-    }
-
-    /** Returns the spans grouped into maximal stretches, which are the same for equal sets. */
-    List<Stretch> stretches() {
-        List<Stretch> stretches = new ArrayList<>();
-        Span last = null;
-        for (Span span : spans()) {
-            if (last != null
-                    && last.isContinuedBy(span)
-                    && stretches.get(stretches.size() - 1).hasRoomFor(span)) {
-                stretches.get(stretches.size() - 1).add(span);
-            } else {
-                stretches.add(new Stretch(span));
-            }
-            last = span;
-        }
-        return stretches;
     }
 }

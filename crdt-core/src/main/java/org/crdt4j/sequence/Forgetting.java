@@ -5,19 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
-import org.jspecify.annotations.Nullable;
 
 /** Drops removed elements that have no remaining descendants. */
 final class Forgetting {
 
     /* Each element of a span is the parent of the next, so only the end of a span can be dropped. */
 
-    private final Span[] spans;
+    private final List<Span> spans;
     private final int[] needed;
 
     private Forgetting(Elements elements) {
-        spans = elements.spans().toArray(new Span[0]);
-        needed = new int[spans.length];
+        spans = elements.spans();
+        needed = new int[spans.size()];
     }
 
     /**
@@ -30,8 +29,8 @@ final class Forgetting {
      */
     static Elements in(Elements elements, Content content, DotCover settled) {
         Forgetting forgetting = new Forgetting(elements);
-        for (int index = 0; index < forgetting.spans.length; index++) {
-            forgetting.keep(index, kept(forgetting.spans[index], settled));
+        for (int index = 0; index < forgetting.spans.size(); index++) {
+            forgetting.keep(index, kept(forgetting.spans.get(index), settled));
         }
         return forgetting.rest(elements, content);
     }
@@ -58,38 +57,25 @@ final class Forgetting {
         while (index >= 0 && needed[index] < count) {
             boolean isKnown = needed[index] > 0;
             needed[index] = count;
-            Span kept = spans[index];
-            index = isKnown ? -1 : indexOf(kept.parent());
-            if (index >= 0 && kept.parent() != null) {
-                count = (int) (kept.parent().counter() - spans[index].first()) + 1;
+            Dot parent = spans.get(index).parent();
+            index = isKnown || parent == null ? -1 : indexOf(parent);
+            if (index >= 0 && parent != null) {
+                count = (int) (parent.counter() - spans.get(index).first()) + 1;
             }
         }
     }
 
-    /* returns the span that contains an element, or -1 for the start or an absent element */
-    private int indexOf(@Nullable Dot parent) {
-        int low = 0;
-        int high = parent == null ? -1 : spans.length - 1;
-        while (parent != null && low <= high) {
-            int middle = (low + high) >>> 1;
-            Span span = spans[middle];
-            int order = span.origin().compareTo(parent.replica());
-            if (order > 0 || (order == 0 && span.first() > parent.counter())) {
-                high = middle - 1;
-            } else if (order < 0 || span.last() < parent.counter()) {
-                low = middle + 1;
-            } else {
-                return middle;
-            }
-        }
-        return -1;
+    /* returns the span that contains an element, or -1 if it is absent */
+    private int indexOf(Dot name) {
+        int index = Span.countUpTo(spans, name.replica(), name.counter()) - 1;
+        return index >= 0 && spans.get(index).covers(name) ? index : -1;
     }
 
     private Elements rest(Elements elements, Content content) {
         List<Span> rest = new ArrayList<>();
         boolean isSame = true;
-        for (int index = 0; index < spans.length; index++) {
-            Span span = spans[index];
+        for (int index = 0; index < spans.size(); index++) {
+            Span span = spans.get(index);
             isSame &= needed[index] == span.length();
             if (needed[index] > 0) {
                 rest.add(span.part(span.first(), span.first() + needed[index] - 1, content));

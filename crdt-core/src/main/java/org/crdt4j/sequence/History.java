@@ -3,7 +3,6 @@ package org.crdt4j.sequence;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +84,7 @@ public final class History {
     }
 
     /** Undoes the latest step that still has an effect, and returns whether there was one. */
-    synchronized boolean undo(Step.Reverter live) {
+    synchronized boolean undo(EditableCrdt<?, ?> live) {
         Step reverse = revertLast(done, live);
         if (reverse != null) {
             undone.addLast(reverse);
@@ -94,7 +93,7 @@ public final class History {
     }
 
     /** Redoes the step that was undone last, and returns whether there was one. */
-    synchronized boolean redo(Step.Reverter live) {
+    synchronized boolean redo(EditableCrdt<?, ?> live) {
         Step reverse = revertLast(undone, live);
         if (reverse != null) {
             push(reverse);
@@ -102,12 +101,12 @@ public final class History {
         return reverse != null;
     }
 
-    private @Nullable Step revertLast(Deque<Step> steps, Step.Reverter live) {
+    private @Nullable Step revertLast(Deque<Step> steps, EditableCrdt<?, ?> live) {
         while (!steps.isEmpty()) {
             Step step = steps.removeLast();
             Step reverse = new Step();
-            for (Iterator<Step.Change> changes = step.reversed(); changes.hasNext(); ) {
-                Names.Renaming renaming = live.revert(changes.next(), reverse);
+            for (int index = step.size() - 1; index >= 0; index--) {
+                Names.Renaming renaming = live.revert(step.get(index), reverse);
                 if (renaming != null) {
                     Stream.of(done, undone, List.of(step, reverse))
                             .flatMap(some -> some.stream())

@@ -12,7 +12,6 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.ReplicaContext;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the values
  */
-public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
+public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Item<E>>>, ListChange<E>>
         implements EditableList<E> {
 
     /* The key of an item is the event that added it. A write replaces all writes that its author has seen, and contains their merged
@@ -49,8 +48,6 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
 
     /* built on demand, possibly by several readers at once */
     private volatile @Nullable Items<E> items;
-
-    private final Recorder recorder = new Recorder();
 
     /**
      * Creates an empty list.
@@ -175,7 +172,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         Objects.checkIndex(from, size());
         Objects.checkIndex(to, size());
         if (from == to) {
-            return inOneDelta(() -> {});
+            return nothing();
         }
         String key = items().get(from).key();
         Item<E> before = item(key);
@@ -201,19 +198,17 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     private Causal<DotMap<String, DotFun<Item<E>>>> remove(String key) {
-        return replace(key, DotFun.empty(), new MutableCausalContext());
+        return replace(key, DotFun.empty());
     }
 
     private Causal<DotMap<String, DotFun<Item<E>>>> write(String key, Dot event, Item<E> item) {
-        MutableCausalContext context = new MutableCausalContext();
-        context.add(event.replica(), event.counter());
-        return replace(key, DotFun.of(event, item), context);
+        return replace(key, DotFun.of(event, item));
     }
 
-    private Causal<DotMap<String, DotFun<Item<E>>>> replace(
-            String key, DotFun<Item<E>> after, MutableCausalContext context) {
+    private Causal<DotMap<String, DotFun<Item<E>>>> replace(String key, DotFun<Item<E>> after) {
         Items<E> present = items();
         DotFun<Item<E>> before = store().get(key);
+        MutableCausalContext context = dotsOf(after);
         if (before != null) {
             before.forEachDot(context::add);
         }
@@ -225,7 +220,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
     }
 
     private void note(String key, @Nullable DotFun<Item<E>> before, @Nullable DotFun<Item<E>> after) {
-        Step step = recorder.step();
+        Step step = step();
         if (step != null) {
             step.add(new ItemChange<>(key, Item.ofAny(before), Item.ofAny(after)));
         }
@@ -238,32 +233,14 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
         return inOneDelta(() -> new ItemEdit<>(this, List.copyOf(before), List.copyOf(after)).make());
     }
 
-    @Override
-    public void recordIn(History history, Runnable edits) {
-        recorder.recordIn(history, edits);
-    }
-
-    /**
-     * Undoes the latest step that still has an effect, restoring the positions and values of its items. Moves, sets and removals that other
-     * users have made since are kept.
-     */
-    @Override
-    public Causal<DotMap<String, DotFun<Item<E>>>> undo(History history) {
-        return inOneDelta(() -> history.undo(this::revert));
-    }
-
-    @Override
-    public Causal<DotMap<String, DotFun<Item<E>>>> redo(History history) {
-        return inOneDelta(() -> history.redo(this::revert));
-    }
-
     /* a history belongs to one list, so its items have the value type of this list */
+    @Override
     @SuppressWarnings("unchecked")
-    private Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
+    Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         if (!(change instanceof ItemChange<?> known)) {
             throw Step.foreign();
         }
-        recorder.record(reverse, () -> revert((ItemChange<E>) known));
+        record(reverse, () -> revert((ItemChange<E>) known));
         return null;
     }
 
@@ -324,7 +301,7 @@ public final class MovableList<E> extends CausalCrdt<DotMap<String, DotFun<Item<
 
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> clear() {
-        if (recorder.step() != null) {
+        if (step() != null) {
             store().forEach((key, writes) -> note(key, writes, null));
         }
         return removeAll();

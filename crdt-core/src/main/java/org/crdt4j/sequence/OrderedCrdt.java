@@ -12,7 +12,6 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the change reports
  */
-public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C> implements Editable
-        permits Text, Sequence {
+public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, C> permits Text, Sequence {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
-
-    private final Recorder recorder = new Recorder();
 
     OrderedCrdt(ReplicaContext replicaContext, SequenceStore store) {
         super(replicaContext, store);
@@ -38,10 +34,6 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
 
     /** Converts one or more splices to a change report. */
     abstract C reportOf(List<Splices.Splice> splices);
-
-    final Causal<SequenceStore> nothing() {
-        return new Causal<>(store().bottom(), CausalContext.empty());
-    }
 
     final Causal<SequenceStore> insertUnits(int index, Object units) {
         int count = Content.length(units);
@@ -66,7 +58,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
             Span inserted = new Span(self, first, count, parent, anchor.isLeft(), units);
             delta = commit(changed, SequenceStore.of(order.content, inserted));
         }
-        Step step = recorder.step();
+        Step step = step();
         if (step != null) {
             step.inserted(order, index, self, first, units);
         }
@@ -78,7 +70,7 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         if (from == to) {
             return nothing();
         }
-        Step step = recorder.step();
+        Step step = step();
         if (step != null) {
             step.removing(order(), from, to);
         }
@@ -143,12 +135,8 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         return !isObserved() && store().take(theirs, seen, owner());
     }
 
-    @Override
-    public final void recordIn(History history, Runnable edits) {
-        recorder.recordIn(history, edits);
-    }
-
     /** Reverts a change that was made in this object or in another copy of it. */
+    @Override
     final Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         if (!(change instanceof Step.Spliced spliced)) {
             throw Step.foreign();
@@ -156,20 +144,6 @@ public abstract sealed class OrderedCrdt<C> extends CausalCrdt<SequenceStore, C>
         AtomicReference<Names.@Nullable Renaming> renaming = new AtomicReference<>();
         record(reverse, () -> renaming.set(spliced.revert(this, reverse)));
         return renaming.get();
-    }
-
-    final void record(@Nullable Step step, Runnable edits) {
-        recorder.record(step, edits);
-    }
-
-    @Override
-    public final Causal<SequenceStore> undo(History history) {
-        return inOneDelta(() -> history.undo(this::revert));
-    }
-
-    @Override
-    public final Causal<SequenceStore> redo(History history) {
-        return inOneDelta(() -> history.redo(this::revert));
     }
 
     @Override

@@ -17,9 +17,8 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Stamped;
+import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 
 /**
  * The dot store of a {@link RichText}: a text and its marks, which are joined independently.
@@ -139,20 +138,9 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     }
 
     static WireFormat<RichStore> format() {
-        WireFormat<SequenceStore> texts = new SequenceFormat(Content.TEXT);
         WireFormat<DotMap<String, DotFun<Stamped<Mark>>>> marks =
-                WireFormat.dotMap(WireFormat.dotFun(WireFormat.stamped(Mark.format())));
-        return new WireFormat<>() {
-            @Override
-            public void write(RichStore store, WireOutput out) {
-                texts.write(store.text, out);
-                marks.write(store.marks, out);
-            }
-
-            @Override
-            public RichStore read(WireInput in) {
-                return new RichStore(texts.read(in), marks.read(in));
-            }
-        };
+                WireFormat.dotMap(LastWriterWins.format(Mark.format()));
+        return WireFormat.of(
+                new SequenceFormat(Content.TEXT), RichStore::text, marks, RichStore::marks, RichStore::new);
     }
 }

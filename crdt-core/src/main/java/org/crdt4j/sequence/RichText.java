@@ -19,7 +19,6 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.Passage;
@@ -42,12 +41,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
-public final class RichText extends CausalCrdt<RichStore, RichTextChange> implements Editable {
+public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
 
     private static final CausalType<RichText, RichStore, RichTextChange> TYPE =
             new CausalType<>("rich-text", RichStore.EMPTY, RichText::new, RichStore.format());
-
-    private final Recorder recorder = new Recorder();
 
     /**
      * Creates an empty text.
@@ -124,11 +121,11 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     public Causal<RichStore> edit(Consumer<? super Text> edits) {
         RichStore before = store();
         Text child = child();
-        Step step = recorder.step();
+        Step step = step();
         int recorded = step == null ? 0 : step.size();
         Causal<SequenceStore> delta = child.inOneDelta(() -> child.record(step, () -> edits.accept(child)));
         if (delta.isBottom()) {
-            return new Causal<>(RichStore.EMPTY, CausalContext.empty());
+            return nothing();
         }
         RichStore after = new RichStore(storeOf(child), before.marks());
         if (step != null && !before.marks().isEmpty()) {
@@ -275,7 +272,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
             replicaContext().admit(value);
         }
         if (start == end) {
-            return new Causal<>(RichStore.EMPTY, CausalContext.empty());
+            return nothing();
         }
         Order order = order();
         Dot first = Cursors.nameAt(order, start);
@@ -288,8 +285,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         HybridTimestamp latest = HybridTimestamp.ZERO;
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : store().marks().entries()) {
-            HybridTimestamp time = LastWriterWins.latest(entry.getValue());
-            latest = time.compareTo(latest) > 0 ? time : latest;
+            latest = latest.max(LastWriterWins.latest(entry.getValue()));
             boolean isCovered = entry.getValue().values().stream()
                     .allMatch(old -> Marking.covers(mark, Objects.requireNonNull(old.value()), order()));
             if (isCovered) {
@@ -319,7 +315,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : touched.entrySet()) {
             marks = marks.put(entry.getKey(), entry.getValue(), editor);
         }
-        Step step = recorder.step();
+        Step step = step();
         if (step != null) {
             step.add(new MarkChange(replaced, touched).with(mark -> MarkEnds.atVisible(mark, order())));
         }
@@ -331,32 +327,17 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
     }
 
     @Override
-    public void recordIn(History history, Runnable edits) {
-        recorder.recordIn(history, edits);
-    }
-
-    /** Undoes the latest step that still has an effect. Replaced marks are restored, and restored text has its former marks. */
-    @Override
-    public Causal<RichStore> undo(History history) {
-        return inOneDelta(() -> history.undo(this::revert));
-    }
-
-    @Override
-    public Causal<RichStore> redo(History history) {
-        return inOneDelta(() -> history.redo(this::revert));
-    }
-
-    private Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
+    Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
         AtomicReference<Names.@Nullable Renaming> renaming = new AtomicReference<>();
         if (change instanceof MarkChange marks) {
             Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store(), replicaContext());
             if (!reverted.isEmpty()) {
-                recorder.record(reverse, () -> replace(reverted));
+                record(reverse, () -> replace(reverted));
             }
         } else if (change instanceof MarkEnds ends) {
             moveMarks((key, mark) -> ends.marks().getOrDefault(key, mark));
         } else {
-            recorder.record(reverse, () -> edit(text -> renaming.set(text.revert(change, reverse))));
+            record(reverse, () -> edit(text -> renaming.set(text.revert(change, reverse))));
         }
         Names.Renaming renamed = renaming.get();
         if (renamed != null) {
@@ -377,7 +358,7 @@ public final class RichText extends CausalCrdt<RichStore, RichTextChange> implem
             }
         });
         if (!moved.isEmpty()) {
-            recorder.record(null, () -> replace(moved));
+            record(null, () -> replace(moved));
         }
     }
 

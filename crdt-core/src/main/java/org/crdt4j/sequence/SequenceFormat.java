@@ -13,15 +13,15 @@ import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of the store of texts and lists: maximal stretches ascending by name, then their units. Deltas and states have the same form,
+ * The format of the store of texts and lists: maximal spans ascending by name, then their units. Deltas and states have the same form,
  * equal ones have equal bytes, and there is no order to validate.
  */
 final class SequenceFormat implements WireFormat<SequenceStore> {
 
-    /* The stretches are written in columns, which compress better than rows: for each replica, the gap before each stretch with its kind
+    /* The spans are written in columns, which compress better than rows: for each replica, the gap before each span with its kind
      * of parent; the lengths; the explicit parents, those of the same replica as a distance. */
 
-    /* The kinds of parent of the first element of a stretch. 1 is added if it is removed. */
+    /* The kinds of parent of the first element of a span. 1 is added if it is removed. */
     private static final int PREVIOUS = 0;
     private static final int START = 2;
     private static final int RIGHT = 4;
@@ -39,47 +39,46 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
     @Override
     public void write(SequenceStore store, WireOutput out) {
         Elements elements = store.all();
-        List<Stretch> stretches = elements.stretches();
+        List<Span> spans = elements.merged();
         out.writeCount(store.isPartial() ? 1 : 0);
-        writeHeads(stretches, out);
+        writeHeads(spans, out);
         long visible = 0;
-        for (Stretch stretch : stretches) {
-            out.writeCount(stretch.length);
-            visible += stretch.first.isRemoved() ? 0 : stretch.length;
+        for (Span span : spans) {
+            out.writeCount(span.length());
+            visible += span.isRemoved() ? 0 : span.length();
         }
-        for (Stretch stretch : stretches) {
-            Dot parent = stretch.first.parent();
-            int kind = kindOf(stretch.first);
+        for (Span span : spans) {
+            Dot parent = span.parent();
+            int kind = kindOf(span);
             if (parent != null && kind >= RIGHT_OF_OTHER) {
                 out.writeDot(parent.replica(), parent.counter());
             } else if (parent != null && kind >= RIGHT) {
-                out.writeCount(stretch.first.first() - parent.counter());
+                out.writeCount(span.first() - parent.counter());
             }
         }
         WireFormat.context().write(elements.removedElsewhere(), out);
         if (visible > 0) {
-            content.write(units(stretches, Math.toIntExact(visible)), out);
+            content.write(Span.unitsOf(spans, Math.toIntExact(visible), content), out);
         }
     }
 
-    private static void writeHeads(List<Stretch> stretches, WireOutput out) {
+    private static void writeHeads(List<Span> spans, WireOutput out) {
         List<Integer> ends = new ArrayList<>();
-        for (int index = 1; index <= stretches.size(); index++) {
-            if (index == stretches.size()
-                    || !isOfOneReplica(stretches.get(index - 1).first, stretches.get(index).first)) {
+        for (int index = 1; index <= spans.size(); index++) {
+            if (index == spans.size() || !isOfOneReplica(spans.get(index - 1), spans.get(index))) {
                 ends.add(index);
             }
         }
         out.writeSize(ends.size());
         int start = 0;
         for (int end : ends) {
-            out.writeReplica(stretches.get(start).first.origin());
+            out.writeReplica(spans.get(start).origin());
             out.writeSize(end - start);
             long last = 0;
-            for (Stretch stretch : stretches.subList(start, end)) {
-                long gap = stretch.first.first() - last - 1;
-                out.writeCount(gap * KINDS + kindOf(stretch.first) + (stretch.first.isRemoved() ? 1 : 0));
-                last = stretch.first.first() + stretch.length - 1;
+            for (Span span : spans.subList(start, end)) {
+                long gap = span.first() - last - 1;
+                out.writeCount(gap * KINDS + kindOf(span) + (span.isRemoved() ? 1 : 0));
+                last = span.last();
             }
             start = end;
         }
@@ -100,19 +99,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         return span.left() ? LEFT : parent.counter() == span.first() - 1 ? PREVIOUS : RIGHT;
     }
 
-    private Object units(List<Stretch> stretches, int length) {
-        Object units = content.make(length);
-        int at = 0;
-        for (Stretch stretch : stretches) {
-            if (!stretch.first.isRemoved()) {
-                stretch.copyUnits(units, at);
-                at += (int) stretch.length;
-            }
-        }
-        return units;
-    }
-
-    /** The fields of a stretch that have been read so far. */
+    /** The fields of a span that have been read so far. */
     private static final class Head {
         private final ReplicaId origin;
         private final long gap;
@@ -157,11 +144,11 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         ReplicaId last = null;
         for (int left = in.readSize(); left > 0; left--) {
             ReplicaId origin = in.readReplica();
-            int stretches = in.readSize();
-            if (stretches == 0 || (last != null && last.compareTo(origin) >= 0)) {
+            int size = in.readSize();
+            if (size == 0 || (last != null && last.compareTo(origin) >= 0)) {
                 throw WireInput.corrupt("replicas of elements that are not ascending, or have none");
             }
-            for (int count = 0; count < stretches; count++) {
+            for (int count = 0; count < size; count++) {
                 heads.add(new Head(origin, in.readCount()));
             }
             last = origin;
@@ -169,7 +156,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         return heads;
     }
 
-    /* Reads the lengths, computes the first number of each stretch, and returns the number of visible elements. */
+    /* Reads the lengths, computes the first number of each span, and returns the number of visible elements. */
     private static long readLengths(List<Head> heads, WireInput in) {
         long visible = 0;
         Head previous = null;

@@ -305,9 +305,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (body.order == null || body.owner != editor) {
             return false;
         }
-        if (delta.change instanceof Removal removal) {
-            return absorbing().remove(removal);
-        }
         Span span = delta.inserted();
         return span != null && absorbing().insert(span, seen);
     }
@@ -395,32 +392,20 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         }
         Elements mine = all();
         Elements theirs = other.all();
-        if (!mine.removedElsewhere().equals(theirs.removedElsewhere())) {
-            return false;
-        }
-        List<Stretch> stretches = mine.stretches();
-        List<Stretch> others = theirs.stretches();
-        if (stretches.size() != others.size()) {
-            return false;
-        }
-        for (int index = 0; index < stretches.size(); index++) {
-            if (!stretches.get(index).isSame(others.get(index), content)) {
-                return false;
-            }
-        }
-        return true;
+        return mine.removedElsewhere().equals(theirs.removedElsewhere())
+                && mine.merged().equals(theirs.merged());
     }
 
     @Override
     public int hashCode() {
         Elements mine = all();
-        return 31 * mine.stretches().hashCode() + mine.removedElsewhere().hashCode();
+        return 31 * mine.merged().hashCode() + mine.removedElsewhere().hashCode();
     }
 
     @Override
     public String toString() {
         Elements mine = all();
-        return mine.stretches()
+        return mine.merged()
                 + (mine.removedElsewhere().isEmpty() ? "" : " without " + mine.removedElsewhere())
                 + (body.partial ? " (partial)" : "");
     }

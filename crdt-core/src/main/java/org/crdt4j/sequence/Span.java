@@ -2,6 +2,7 @@
 package org.crdt4j.sequence;
 
 import java.util.List;
+import java.util.Objects;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
@@ -65,11 +66,10 @@ record Span(
     }
 
     boolean isContinuedBy(Span next) {
-        return isBefore(next) && next.isRemoved() == isRemoved() && length <= Integer.MAX_VALUE - next.length;
-    }
-
-    private boolean isBefore(Span next) {
-        return next.first == first + length && next.goesOn() && next.origin.equals(origin);
+        return next.first == first + length
+                && next.goesOn()
+                && next.origin.equals(origin)
+                && next.isRemoved() == isRemoved();
     }
 
     /** Returns the elements in a range of numbers. */
@@ -129,11 +129,68 @@ record Span(
         return new Span(origin, first, length, parent, left, null);
     }
 
-    Span below(@Nullable Dot other, boolean isLeft) {
-        return new Span(origin, first, length, other, isLeft, units);
+    Span belowStart() {
+        return new Span(origin, first, length, null, false, units);
     }
 
-    Span belowStart() {
-        return below(null, false);
+    /** Joins spans that continue each other into one of a given length. */
+    static Span merge(List<Span> parts, int length, Content content) {
+        Span head = parts.get(0);
+        Object units = head.isRemoved() ? null : unitsOf(parts, length, content);
+        return new Span(head.origin, head.first, length, head.parent, head.left, units);
+    }
+
+    /** Concatenates the units of the visible spans, which have a given length in all. */
+    static Object unitsOf(List<Span> spans, int length, Content content) {
+        Object all = content.make(length);
+        int at = 0;
+        for (Span span : spans) {
+            if (span.units != null) {
+                System.arraycopy(span.units, 0, all, at, span.length);
+                at += span.length;
+            }
+        }
+        return all;
+    }
+
+    /** Returns how many of some ascending spans begin at or before a name. */
+    static int countUpTo(List<Span> spans, ReplicaId origin, long number) {
+        int low = 0;
+        int high = spans.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            Span span = spans.get(middle);
+            int order = span.origin.compareTo(origin);
+            if (order < 0 || (order == 0 && span.first <= number)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Span other
+                && compareTo(other) == 0
+                && length == other.length
+                && left == other.left
+                && Objects.equals(parent(), other.parent())
+                && Objects.deepEquals(units, other.units);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name(), length, parent(), left, isRemoved());
+    }
+
+    @Override
+    public String toString() {
+        return name()
+                + (length == 1 ? "" : ".." + last())
+                + (isRemoved() ? " removed" : "")
+                + (left ? " left of " : " right of ")
+                + parent();
     }
 }

@@ -2,7 +2,6 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import org.crdt4j.causality.Dot;
@@ -23,19 +22,6 @@ final class Step {
         default Change renamed(Names.Renaming renaming) {
             return this;
         }
-    }
-
-    /** Reverts the changes of an object. */
-    interface Reverter {
-
-        /**
-         * Reverts a change.
-         *
-         * @param change the change
-         * @param reverse records the changes that revert it
-         * @return the new names of elements that were inserted again, or null
-         */
-        Names.@Nullable Renaming revert(Change change, Step reverse);
     }
 
     /** An insert or a removal in a text or a list. */
@@ -68,21 +54,8 @@ final class Step {
         return changes.isEmpty();
     }
 
-    Iterator<Change> reversed() {
-        return new Iterator<>() {
-            private int left = changes.size();
-
-            @Override
-            public boolean hasNext() {
-                return left > 0;
-            }
-
-            @Override
-            public Change next() {
-                left--;
-                return changes.get(left);
-            }
-        };
+    Change get(int index) {
+        return changes.get(index);
     }
 
     void rename(Names.Renaming renaming) {
