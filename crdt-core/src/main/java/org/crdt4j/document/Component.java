@@ -15,6 +15,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.sequence.MovableList;
+import org.crdt4j.sequence.RichText;
+import org.crdt4j.sequence.Sequence;
+import org.crdt4j.sequence.Text;
+import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 
 /** A component of a record as a field of a document. */
@@ -147,26 +156,26 @@ final class Component {
 
     private Optional<Object> present(Object live, int depth) {
         return switch (kind) {
-            case REGISTER -> Casts.register(live).value().flatMap(value -> form.shown(value, name));
-            case MULTI_VALUE -> Optional.of(shown(Casts.multiValue(live).value()));
-            case COUNTER -> Optional.of(form.exact(Casts.counter(live).bigValue()));
-            case SET -> Optional.of(shown(Casts.set(live).elements()));
-            case LIST -> Optional.of(shown(Casts.list(live).value()));
-            case MOVABLE_LIST -> Optional.of(shown(Casts.movableList(live).value()));
-            case TEXT -> Optional.of(Casts.text(live).value());
-            case RICH_TEXT -> Optional.of(Casts.richText(live).text());
-            case FLAG -> Optional.of(Casts.flag(live).isEnabled());
-            case DOCUMENT -> Optional.of(nested().read(Casts.document(live), depth + 1));
+            case REGISTER -> ((LastWriterWinsRegister<?>) live).value().flatMap(value -> form.shown(value, name));
+            case MULTI_VALUE -> Optional.of(shown(((MultiValueRegister<?>) live).value()));
+            case COUNTER -> Optional.of(form.exact(((ResettableCounter) live).bigValue()));
+            case SET -> Optional.of(shown(((AddWinsSet<?>) live).elements()));
+            case LIST -> Optional.of(shown(((Sequence<?>) live).value()));
+            case MOVABLE_LIST -> Optional.of(shown(((MovableList<?>) live).value()));
+            case TEXT -> Optional.of(((Text) live).value());
+            case RICH_TEXT -> Optional.of(((RichText) live).text());
+            case FLAG -> Optional.of(((EnableWinsFlag) live).isEnabled());
+            case DOCUMENT -> Optional.of(nested().read((Document) live, depth + 1));
         };
     }
 
-    private Set<Object> shown(Set<Object> stored) {
+    private Set<Object> shown(Set<?> stored) {
         Set<Object> shown = new LinkedHashSet<>();
         stored.forEach(value -> form.shown(value, name).ifPresent(shown::add));
         return Collections.unmodifiableSet(shown);
     }
 
-    private List<Object> shown(List<Object> stored) {
+    private List<Object> shown(List<?> stored) {
         return stored.stream()
                 .flatMap(value -> form.shown(value, name).stream())
                 .toList();

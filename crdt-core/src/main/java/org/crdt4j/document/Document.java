@@ -194,38 +194,36 @@ public final class Document
     }
 
     /* returns the result of a query on the field at a path, empty if it is absent */
-    <A> Optional<A> readAt(List<String> names, Kind kind, Function<Object, ? extends A> query) {
+    <T, A> Optional<A> readAt(List<String> names, Kind kind, Function<T, ? extends A> query) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return readKey(new Field(name, kind), field -> query.apply(field.live()));
+            return readKey(new Field(name, kind), field -> query.apply(Document.<T>cast(field.live())));
         }
         List<String> below = names.subList(1, names.size());
-        return readKey(
-                        new Field(name, Kind.DOCUMENT),
-                        field -> Casts.document(field.live()).readAt(below, kind, query))
+        return readKey(new Field(name, Kind.DOCUMENT), field -> ((Document) field.live()).readAt(below, kind, query))
                 .flatMap(answer -> answer);
     }
 
-    Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<Object> mutators) {
+    <T> Causal<DotMap<Field, KeyStore<FieldStore>>> updateAt(List<String> names, Kind kind, Consumer<T> mutators) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return updateKey(new Field(name, kind), field -> field.update(mutators));
+            return updateKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
         }
         List<String> below = names.subList(1, names.size());
         return updateKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Casts.document(inside).updateAt(below, kind, mutators)));
+                field -> field.update(inside -> ((Document) inside).updateAt(below, kind, mutators)));
     }
 
-    Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<Object> mutators) {
+    <T> Causal<DotMap<Field, KeyStore<FieldStore>>> reduceAt(List<String> names, Kind kind, Consumer<T> mutators) {
         String name = names.get(0);
         if (names.size() == 1) {
-            return reduceKey(new Field(name, kind), field -> field.update(mutators));
+            return reduceKey(new Field(name, kind), field -> field.update(live -> mutators.accept(cast(live))));
         }
         List<String> below = names.subList(1, names.size());
         return reduceKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Casts.document(inside).reduceAt(below, kind, mutators)));
+                field -> field.update(inside -> ((Document) inside).reduceAt(below, kind, mutators)));
     }
 
     Causal<DotMap<Field, KeyStore<FieldStore>>> removeAt(List<String> names, Set<Kind> kinds) {
@@ -236,7 +234,13 @@ public final class Document
         List<String> below = names.subList(1, names.size());
         return reduceKey(
                 new Field(name, Kind.DOCUMENT),
-                field -> field.update(inside -> Casts.document(inside).removeAt(below, kinds)));
+                field -> field.update(inside -> ((Document) inside).removeAt(below, kinds)));
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
+    }) // callers pass the kind that belongs to the type they expect
+    private static <T> T cast(Object live) {
+        return (T) live;
     }
 
     /* returns the kinds of all fields with a name */

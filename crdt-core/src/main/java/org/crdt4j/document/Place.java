@@ -12,13 +12,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Passage;
+import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.sequence.MovableList;
 import org.crdt4j.sequence.RichText;
 import org.crdt4j.sequence.Sequence;
 import org.crdt4j.sequence.Text;
+import org.crdt4j.set.AddWinsSet;
 
 /**
  * A name at some place in a document. The method determines the kind of the field: assign creates a register, increment a counter, add a
@@ -71,9 +76,7 @@ public final class Place {
             return document.kindsOf(last);
         }
         return document.readAt(
-                        names.subList(0, names.size() - 1),
-                        Kind.DOCUMENT,
-                        inside -> Casts.document(inside).kindsOf(last))
+                        names.subList(0, names.size() - 1), Kind.DOCUMENT, (Document inside) -> inside.kindsOf(last))
                 .orElse(Set.of());
     }
 
@@ -83,10 +86,8 @@ public final class Place {
      * @param <V> the static type of the value
      * @return the value that was assigned last, empty if there is none
      */
-    @SuppressWarnings("unchecked")
     public <V> Optional<V> value() {
-        return document.readAt(names, Kind.REGISTER, register ->
-                        (Optional<V>) Casts.register(register).value())
+        return document.readAt(names, Kind.REGISTER, LastWriterWinsRegister<V>::value)
                 .flatMap(value -> value);
     }
 
@@ -96,10 +97,8 @@ public final class Place {
      * @param <V> the static type of the values
      * @return usually one value, several after concurrent assignments, none if it is absent
      */
-    @SuppressWarnings("unchecked")
     public <V> Set<V> values() {
-        return document.readAt(names, Kind.MULTI_VALUE, register ->
-                        (Set<V>) Casts.multiValue(register).value())
+        return document.readAt(names, Kind.MULTI_VALUE, MultiValueRegister<V>::value)
                 .orElse(Set.of());
     }
 
@@ -119,9 +118,7 @@ public final class Place {
      * @return the count, of any size; 0 if it is absent
      */
     public BigInteger bigCount() {
-        return document.readAt(
-                        names, Kind.COUNTER, counter -> Casts.counter(counter).bigValue())
-                .orElse(BigInteger.ZERO);
+        return document.readAt(names, Kind.COUNTER, ResettableCounter::bigValue).orElse(BigInteger.ZERO);
     }
 
     /**
@@ -130,13 +127,11 @@ public final class Place {
      * @param <E> the static type of the elements
      * @return the elements, empty if the set is absent
      */
-    @SuppressWarnings("unchecked")
     public <E> Set<E> elements() {
         return document.readAt(
                         names,
                         Kind.SET,
-                        set -> Collections.unmodifiableSet(
-                                new LinkedHashSet<>((Set<E>) Casts.set(set).elements())))
+                        (AddWinsSet<E> set) -> Collections.unmodifiableSet(new LinkedHashSet<>(set.elements())))
                 .orElse(Set.of());
     }
 
@@ -146,8 +141,7 @@ public final class Place {
      * @return whether it is present and on
      */
     public boolean isEnabled() {
-        return document.readAt(names, Kind.FLAG, flag -> Casts.flag(flag).isEnabled())
-                .orElse(false);
+        return document.readAt(names, Kind.FLAG, EnableWinsFlag::isEnabled).orElse(false);
     }
 
     /**
@@ -156,8 +150,7 @@ public final class Place {
      * @return the current text, empty if it is absent
      */
     public String text() {
-        return document.readAt(names, Kind.TEXT, text -> Casts.text(text).value())
-                .orElse("");
+        return document.readAt(names, Kind.TEXT, Text::value).orElse("");
     }
 
     /**
@@ -166,11 +159,8 @@ public final class Place {
      * @param <E> the static type of the elements
      * @return the current elements, empty if the list is absent
      */
-    @SuppressWarnings("unchecked")
     public <E> List<E> list() {
-        return document.readAt(
-                        names, Kind.LIST, list -> (List<E>) Casts.list(list).value())
-                .orElse(List.of());
+        return document.readAt(names, Kind.LIST, Sequence<E>::value).orElse(List.of());
     }
 
     /**
@@ -179,11 +169,8 @@ public final class Place {
      * @param <E> the static type of the elements
      * @return the current elements, empty if the list is absent
      */
-    @SuppressWarnings("unchecked")
     public <E> List<E> movableList() {
-        return document.readAt(names, Kind.MOVABLE_LIST, list ->
-                        (List<E>) Casts.movableList(list).value())
-                .orElse(List.of());
+        return document.readAt(names, Kind.MOVABLE_LIST, MovableList<E>::value).orElse(List.of());
     }
 
     /**
@@ -192,9 +179,7 @@ public final class Place {
      * @return the current parts, empty if the text is absent
      */
     public List<Passage> passages() {
-        return document.readAt(
-                        names, Kind.RICH_TEXT, text -> Casts.richText(text).value())
-                .orElse(List.of());
+        return document.readAt(names, Kind.RICH_TEXT, RichText::value).orElse(List.of());
     }
 
     /**
@@ -206,7 +191,7 @@ public final class Place {
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assign(Object value) {
         Objects.requireNonNull(value, "value");
         return document.updateAt(
-                names, Kind.REGISTER, register -> Casts.register(register).assign(value));
+                names, Kind.REGISTER, (LastWriterWinsRegister<Object> register) -> register.assign(value));
     }
 
     /**
@@ -218,7 +203,7 @@ public final class Place {
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assignMultiValue(Object value) {
         Objects.requireNonNull(value, "value");
         return document.updateAt(
-                names, Kind.MULTI_VALUE, register -> Casts.multiValue(register).assign(value));
+                names, Kind.MULTI_VALUE, (MultiValueRegister<Object> register) -> register.assign(value));
     }
 
     /**
@@ -229,8 +214,7 @@ public final class Place {
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> increment(long amount) {
-        return document.updateAt(
-                names, Kind.COUNTER, counter -> Casts.counter(counter).increment(amount));
+        return document.updateAt(names, Kind.COUNTER, (ResettableCounter counter) -> counter.increment(amount));
     }
 
     /**
@@ -241,7 +225,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> add(Object element) {
         Objects.requireNonNull(element, "element");
-        return document.updateAt(names, Kind.SET, set -> Casts.set(set).add(element));
+        return document.updateAt(names, Kind.SET, (AddWinsSet<Object> set) -> set.add(element));
     }
 
     /**
@@ -252,7 +236,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> remove(Object element) {
         Objects.requireNonNull(element, "element");
-        return document.reduceAt(names, Kind.SET, set -> Casts.set(set).remove(element));
+        return document.reduceAt(names, Kind.SET, (AddWinsSet<Object> set) -> set.remove(element));
     }
 
     /**
@@ -261,7 +245,7 @@ public final class Place {
      * @return the delta
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> enable() {
-        return document.updateAt(names, Kind.FLAG, flag -> Casts.flag(flag).enable());
+        return document.updateAt(names, Kind.FLAG, EnableWinsFlag::enable);
     }
 
     /**
@@ -270,7 +254,7 @@ public final class Place {
      * @return the delta, empty if the flag is off
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> disable() {
-        return document.reduceAt(names, Kind.FLAG, flag -> Casts.flag(flag).disable());
+        return document.reduceAt(names, Kind.FLAG, EnableWinsFlag::disable);
     }
 
     /**
@@ -281,7 +265,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> updateText(Consumer<? super Text> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.TEXT, text -> changes.accept(Casts.text(text)));
+        return document.updateAt(names, Kind.TEXT, changes);
     }
 
     /**
@@ -291,10 +275,9 @@ public final class Place {
      * @param changes calls mutators of the list
      * @return one delta of all changes
      */
-    @SuppressWarnings("unchecked")
     public <E> Causal<DotMap<Field, KeyStore<FieldStore>>> updateList(Consumer<? super Sequence<E>> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.LIST, list -> changes.accept((Sequence<E>) Casts.list(list)));
+        return document.updateAt(names, Kind.LIST, changes);
     }
 
     /**
@@ -304,11 +287,9 @@ public final class Place {
      * @param changes calls mutators of the list
      * @return one delta of all changes
      */
-    @SuppressWarnings("unchecked")
     public <E> Causal<DotMap<Field, KeyStore<FieldStore>>> updateMovableList(Consumer<? super MovableList<E>> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(
-                names, Kind.MOVABLE_LIST, list -> changes.accept((MovableList<E>) Casts.movableList(list)));
+        return document.updateAt(names, Kind.MOVABLE_LIST, changes);
     }
 
     /**
@@ -319,7 +300,7 @@ public final class Place {
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> updateRichText(Consumer<? super RichText> changes) {
         Objects.requireNonNull(changes, "changes");
-        return document.updateAt(names, Kind.RICH_TEXT, text -> changes.accept(Casts.richText(text)));
+        return document.updateAt(names, Kind.RICH_TEXT, changes);
     }
 
     /**

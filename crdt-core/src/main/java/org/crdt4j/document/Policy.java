@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +57,8 @@ public final class Policy<R extends Record> {
     private final Map<String, Kind> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
-    private final RecordShape shape;
+    private final Constructor<R> constructor;
+    private final List<Component> components = new ArrayList<>();
 
     private Policy(
             Class<R> type, Map<String, Kind> kinds, Map<String, Object> defaults, Map<String, Policy<?>> nested) {
@@ -59,7 +66,35 @@ public final class Policy<R extends Record> {
         this.kinds = kinds;
         this.defaults = defaults;
         this.nested = nested;
-        this.shape = RecordShape.of(type, kinds, defaults, nested);
+        RecordComponent[] declared = type.getRecordComponents();
+        this.constructor = open(type, declared);
+        Set<String> unknown = new HashSet<>(kinds.keySet());
+        unknown.addAll(defaults.keySet());
+        unknown.addAll(nested.keySet());
+        for (RecordComponent component : declared) {
+            String name = component.getName();
+            unknown.remove(name);
+            components.add(Component.of(component, kinds.get(name), defaults.get(name), nested.get(name)));
+        }
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException(type.getName() + " has no component " + unknown);
+        }
+    }
+
+    private static <R> Constructor<R> open(Class<R> type, RecordComponent[] components) {
+        try {
+            Constructor<R> constructor = type.getDeclaredConstructor(
+                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            for (RecordComponent component : components) {
+                component.getAccessor().setAccessible(true);
+            }
+            return constructor;
+        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
+            throw new IllegalArgumentException(
+                    "cannot use " + type.getName() + ": its module has to open its package to org.crdt4j.core",
+                    inaccessible);
+        }
     }
 
     /**
@@ -129,17 +164,37 @@ public final class Policy<R extends Record> {
 
     /* without a document, returns the record for a document without fields */
     R read(@Nullable Document document, int depth) {
-        return type.cast(shape.read(document, depth));
+        if (depth > Document.MAX_DEPTH) {
+            throw new IllegalArgumentException(type.getName() + " is nested deeper than " + Document.MAX_DEPTH
+                    + ": make a record that contains itself Optional there");
+        }
+        @Nullable Object[] values = new @Nullable Object[components.size()];
+        for (int index = 0; index < values.length; index++) {
+            values[index] = components.get(index).read(document, depth);
+        }
+        try {
+            return constructor.newInstance(values);
+        } catch (InvocationTargetException thrown) {
+            throw new IllegalStateException(
+                    "the constructor of " + type.getName() + " refuses what the document holds; declare defaults for"
+                            + " absent fields, and let it accept what concurrent changes can lead to",
+                    Objects.requireNonNullElse(thrown.getCause(), thrown));
+        } catch (InstantiationException | IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     List<Runnable> edits(Document document, R before, R after) {
         List<Runnable> edits = new ArrayList<>();
-        shape.compare(document, List.of(), before, after, edits);
+        compare(document, List.of(), before, after, edits);
         return edits;
     }
 
+    /* adds the edits that change `before` to `after` */
     void compare(Document root, List<String> at, Object before, Object after, List<Runnable> edits) {
-        shape.compare(root, at, before, after, edits);
+        for (Component component : components) {
+            component.compare(root, at, before, after, edits);
+        }
     }
 
     @Override

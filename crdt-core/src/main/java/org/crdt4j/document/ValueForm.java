@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
@@ -27,16 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object> constants) {
 
-    private static final Map<Class<?>, Class<?>> BOXES = Map.of(
-            boolean.class, Boolean.class,
-            byte.class, Byte.class,
-            short.class, Short.class,
-            int.class, Integer.class,
-            long.class, Long.class,
-            float.class, Float.class,
-            double.class, Double.class,
-            char.class, Character.class);
-
     static ValueForm of(Type declared) {
         Class<?> type = rawClass(declared);
         boolean isCollection = type == List.class || type == Set.class || type == Collection.class;
@@ -47,7 +38,9 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
             }
         }
         return new ValueForm(
-                BOXES.getOrDefault(type, type), isCollection ? of(argument(declared)) : null, Map.copyOf(constants));
+                MethodType.methodType(type).wrap().returnType(),
+                isCollection ? of(argument(declared)) : null,
+                Map.copyOf(constants));
     }
 
     static Class<?> rawClass(Type type) {

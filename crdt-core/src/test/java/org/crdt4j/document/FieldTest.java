@@ -24,6 +24,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
 /** The names, addresses and stores of fields. */
@@ -124,7 +125,7 @@ class FieldTest {
         FieldObject<?, ?, ?> here = FieldObject.type(Kind.SET).create(DocumentTest.context(1));
         FieldObject<?, ?, ?> there = FieldObject.type(Kind.SET).create(DocumentTest.context(2));
         assertTrue(here.isVacant());
-        assertTrue(there.join(here.update(set -> Casts.set(set).add("x"))));
+        assertTrue(there.join(here.update(set -> add(set, "x"))));
         assertFalse(here.isVacant());
         assertEquals(Set.of("x"), there.value());
     }
@@ -162,5 +163,10 @@ class FieldTest {
     private static DotMap<Field, KeyStore<FieldStore>> nested(DotMap<Field, KeyStore<FieldStore>> inside) {
         return DotMap.touching(
                 new Field("d", Kind.DOCUMENT), new KeyStore<>(DotSet.empty(), new FieldStore(Kind.DOCUMENT, inside)));
+    }
+
+    @SuppressWarnings("unchecked") // the live object of a set field
+    private static void add(Object set, String element) {
+        ((AddWinsSet<Object>) set).add(element);
     }
 }
