@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the store of a key
  */
 public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStore<DotMap<K, S>>
-        permits DotTable, OneKeyMap, OneDotMap {
+        permits DotTable, OneKeyMap {
 
     /* A delta of one key is a single object; every other map is a table. Only tables are edited in place, by their owner; editing a small
      * form creates a table. In a map that is not partial, no key has an empty store. In a partial map, a key with an empty store was
@@ -92,7 +92,7 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         if (store instanceof DotFun<?> writes && writes.size() == 1 && writes.value(0) instanceof Stamped<?> write) {
             return (DotMap<K, S>) (DotMap<?, ?>) OneWrite.of(key, writes.dot(0), write);
         }
-        return new OneKeyMap<>(key, store);
+        return new OneKeyMap.OfStore<>(key, store);
     }
 
     /**

@@ -8,17 +8,16 @@ import org.jspecify.annotations.Nullable;
  * The partial map of a delta that puts one event under one key. The same object is the cover of the delta, which contains that event unless
  * a subclass adds more. Subclasses add the data of the event.
  */
-abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> implements SmallCover
+abstract sealed class OneDotMap<K, S extends DotStore<S>> extends OneKeyMap<K, S> implements SmallCover
         permits OneAdd, OneWrite {
 
-    private final K key;
     private final ReplicaId origin;
     private final long counter;
 
     /* Callers check the arguments, and compute them before they create the object. With a branch between the allocation and these
      * assignments, the compiler has to add a barrier of the garbage collector to each of them. */
     OneDotMap(K key, ReplicaId origin, long counter) {
-        this.key = key;
+        super(key);
         this.origin = origin;
         this.counter = counter;
     }
@@ -30,13 +29,6 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> i
         if (counter < 1) {
             throw new IllegalArgumentException("a dot's counter starts at 1: " + counter);
         }
-    }
-
-    /** Creates the store. */
-    abstract S store();
-
-    final K key() {
-        return key;
     }
 
     final ReplicaId origin() {
@@ -73,21 +65,6 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> i
     }
 
     @Override
-    final int find(Object other) {
-        return key.equals(other) ? 0 : -1;
-    }
-
-    @Override
-    public final K key(int row) {
-        return key;
-    }
-
-    @Override
-    public final S store(int row) {
-        return store();
-    }
-
-    @Override
     final boolean isEmpty(int row) {
         return false;
     }
@@ -98,42 +75,7 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends DotMap<K, S> i
     }
 
     @Override
-    final int edits() {
-        return 0;
-    }
-
-    @Override
-    public final int size() {
-        return 1;
-    }
-
-    @Override
-    public final boolean isPartial() {
-        return true;
-    }
-
-    @Override
-    final DotTable<K, S> table(@Nullable Owner editor) {
-        return DotTable.ofOne(key, store(), editor);
-    }
-
-    @Override
     final void joinInto(DotTable<K, S> target, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         target.joinDot(this, scope, observer);
-    }
-
-    @Override
-    public final DotMap<K, S> since(DotCover seen) {
-        return seen.covers(origin, counter) ? empty() : table(null).full(null);
-    }
-
-    @Override
-    public final DotMap<K, S> removed() {
-        return empty();
-    }
-
-    @Override
-    public final DotMap<K, S> removal() {
-        return empty();
     }
 }

@@ -5,78 +5,99 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The partial map of a delta that touches one key. */
-final class OneKeyMap<K, S extends DotStore<S>> extends DotMap<K, S> {
+abstract sealed class OneKeyMap<K, S extends DotStore<S>> extends DotMap<K, S> permits OneKeyMap.OfStore, OneDotMap {
 
     private final K key;
-    private final S store;
 
-    OneKeyMap(K key, S store) {
-        this.key = Objects.requireNonNull(key, "key");
-        this.store = Objects.requireNonNull(store, "store");
+    OneKeyMap(K key) {
+        this.key = key;
     }
 
-    @Override
-    int find(Object other) {
-        return key.equals(other) ? 0 : -1;
-    }
+    /** Returns the store of the key. */
+    abstract S store();
 
-    @Override
-    public K key(int row) {
+    final K key() {
         return key;
     }
 
     @Override
-    public S store(int row) {
-        return store;
+    final int find(Object other) {
+        return key.equals(other) ? 0 : -1;
     }
 
     @Override
-    boolean isEmpty(int row) {
-        return store.isEmpty();
+    public final K key(int row) {
+        return key;
     }
 
     @Override
-    public void forEachDot(int row, DotConsumer action) {
-        store.forEachDot(action);
+    public final S store(int row) {
+        return store();
     }
 
     @Override
-    int edits() {
+    final int edits() {
         return 0;
     }
 
     @Override
-    public int size() {
+    public final int size() {
         return 1;
     }
 
     @Override
-    public boolean isPartial() {
+    public final boolean isPartial() {
         return true;
     }
 
     @Override
-    DotTable<K, S> table(@Nullable Owner editor) {
-        return DotTable.ofOne(key, store, editor);
+    final DotTable<K, S> table(@Nullable Owner editor) {
+        return DotTable.ofOne(key, store(), editor);
     }
 
     @Override
-    void joinInto(DotTable<K, S> target, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
-        target.joinKey(key, store, scope, observer);
-    }
-
-    @Override
-    public DotMap<K, S> since(DotCover seen) {
+    public final DotMap<K, S> since(DotCover seen) {
         return table(null).since(seen);
     }
 
     @Override
-    public DotMap<K, S> removed() {
+    public final DotMap<K, S> removed() {
         return table(null).removed();
     }
 
     @Override
-    public DotMap<K, S> removal() {
+    public final DotMap<K, S> removal() {
         return table(null).removal();
+    }
+
+    /** A key with any store. */
+    static final class OfStore<K, S extends DotStore<S>> extends OneKeyMap<K, S> {
+
+        private final S store;
+
+        OfStore(K key, S store) {
+            super(Objects.requireNonNull(key, "key"));
+            this.store = Objects.requireNonNull(store, "store");
+        }
+
+        @Override
+        S store() {
+            return store;
+        }
+
+        @Override
+        boolean isEmpty(int row) {
+            return store.isEmpty();
+        }
+
+        @Override
+        public void forEachDot(int row, DotConsumer action) {
+            store.forEachDot(action);
+        }
+
+        @Override
+        void joinInto(DotTable<K, S> target, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
+            target.joinKey(key(), store, scope, observer);
+        }
     }
 }

@@ -4,8 +4,6 @@ package org.crdt4j.op;
 import java.util.Objects;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 
 /**
  * An operation on a flag: turns it on or off and replaces the operations that its author had seen.
@@ -31,18 +29,11 @@ public record FlagOperation(boolean isEnabling, DotSet observed) {
      * @return the format
      */
     static WireFormat<FlagOperation> format() {
-        WireFormat<DotSet> dots = WireFormat.dotSet();
-        return new WireFormat<>() {
-            @Override
-            public void write(FlagOperation operation, WireOutput out) {
-                out.writeCount(operation.isEnabling ? 1 : 0);
-                dots.write(operation.observed, out);
-            }
-
-            @Override
-            public FlagOperation read(WireInput in) {
-                return new FlagOperation(in.readFlag(), dots.read(in));
-            }
-        };
+        return WireFormat.of(
+                Formats.FLAG,
+                FlagOperation::isEnabling,
+                WireFormat.dotSet(),
+                FlagOperation::observed,
+                FlagOperation::new);
     }
 }

@@ -16,6 +16,9 @@ import org.crdt4j.crdt.WireOutput;
 /** Formats that several operation-based types share. */
 final class Formats {
 
+    /** 0 or 1. */
+    static final WireFormat<Boolean> FLAG = of((out, flag) -> out.writeCount(flag ? 1 : 0), WireInput::readFlag);
+
     /** A number that is not negative. */
     static final WireFormat<Long> COUNT = of(WireOutput::writeCount, WireInput::readCount);
 

@@ -4,8 +4,6 @@ package org.crdt4j.op;
 import java.util.Objects;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.crdt.WireInput;
-import org.crdt4j.crdt.WireOutput;
 
 /**
  * A counter that goes up and down, operation-based (op-based PN-counter).
@@ -20,8 +18,12 @@ import org.crdt4j.crdt.WireOutput;
  */
 public final class OpPnCounter extends OpCounter {
 
-    private static final OpType<OpPnCounter, Add, Sums> TYPE =
-            new OpType<>("op-pn-counter", Sums.none(), OpPnCounter::new, new Format(), Sums.format());
+    private static final OpType<OpPnCounter, Add, Sums> TYPE = new OpType<>(
+            "op-pn-counter",
+            Sums.none(),
+            OpPnCounter::new,
+            WireFormat.of(Formats.SIGNED, Add::amount, Add::new),
+            Sums.format());
 
     /** Creates a counter at 0. */
     public OpPnCounter() {}
@@ -78,17 +80,4 @@ public final class OpPnCounter extends OpCounter {
      * @param amount the number to add; negative to subtract
      */
     public record Add(long amount) {}
-
-    private static final class Format implements WireFormat<Add> {
-
-        @Override
-        public void write(Add add, WireOutput out) {
-            out.writeSigned(add.amount);
-        }
-
-        @Override
-        public Add read(WireInput in) {
-            return new Add(in.readSigned());
-        }
-    }
 }

@@ -93,7 +93,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
             return new Base<>(
                     events.join(other.events),
                     delivered.join(other.delivered),
-                    latest.compareTo(other.latest) >= 0 ? latest : other.latest,
+                    latest.max(other.latest),
                     state.join(other.state));
         }
 
@@ -193,7 +193,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
         boolean hasBase = !base.delivered.isEmpty();
         if (size > 1 || (size > 0 && hasBase)) {
             int first = hasBase ? 0 : size / 2;
-            Base<S> none = new Base<>(VersionVector.empty(), VersionVector.empty(), HybridTimestamp.ZERO, base.state);
+            Base<S> none = Base.none(base.state);
             return List.of(
                     new OperationLog<>(generation, base, operations.subList(0, first)),
                     new OperationLog<>(generation, none, operations.subList(first, size)));

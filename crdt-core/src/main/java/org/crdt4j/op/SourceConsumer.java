@@ -240,11 +240,7 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
                     + (known == null ? 0 : known.start) + " on were taken already");
         }
         register(source, offset);
-        replica.advance(VersionVector.copyOf(counters(originOf(source), offset)), () -> {});
-    }
-
-    private static Map<ReplicaId, Long> counters(ReplicaId origin, long counter) {
-        return counter == 0 ? Map.of() : Map.of(origin, counter);
+        replica.advance(VersionVector.of(originOf(source), offset), () -> {});
     }
 
     /* returns the offset of the first waiting event */
