@@ -36,7 +36,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
 
     @Override
     public void write(Causal<SequenceStore> delta, WireOutput out) {
-        if (delta instanceof TypedDelta typed) {
+        if (delta instanceof KeystrokeDelta typed) {
             out.writeCount(INSERT + PREVIOUS + KINDS * (Content.length(typed.units) - 1L));
             out.writeDot(typed.origin, typed.first);
             content.write(typed.units, out);
@@ -146,7 +146,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
         Dot parent = kind >= RIGHT ? in.readDot(Dot::new) : null;
         Object units = content.read(length, in);
         if (kind == PREVIOUS) {
-            return new TypedDelta(content, first.replica(), first.counter(), units);
+            return new KeystrokeDelta(content, first.replica(), first.counter(), units);
         }
         Span span = new Span(first.replica(), first.counter(), (int) length, parent, kind == LEFT, units);
         if (kind == RIGHT && kindOf(span) == PREVIOUS) {

@@ -110,7 +110,7 @@ final class ItemEdit<E> {
             }
         }
         /* the largest set of items that are still in their original order: only the others are moved */
-        List<Integer> ascending = Ascending.longestIn(sources);
+        List<Integer> ascending = IncreasingSubsequence.longestIn(sources);
         int next = 0;
         String last = null;
         for (int item = 0; item < sources.length; item++) {

@@ -30,7 +30,7 @@ final class Leaves {
         sums = new int[1];
     }
 
-    /** Takes the leaves of a {@link Packing}. */
+    /** Takes the leaves of a {@link LeafPacker}. */
     Leaves(List<Leaf> parts) {
         size = parts.size();
         leaves = new Leaf[Math.max(1, size)];

@@ -59,7 +59,7 @@ record MarkEnds(Map<String, Mark> marks) implements Step.Change {
 
     /** Returns whether {@link #atVisible} finds visible characters for the ends of a mark. */
     static boolean canPlace(Mark mark, Order order) {
-        return order.length() > 0 && Marking.startOf(mark, order) >= 0 && Marking.endOf(mark, order) >= 0;
+        return order.length() > 0 && MarkRanges.startOf(mark, order) >= 0 && MarkRanges.endOf(mark, order) >= 0;
     }
 
     /**
@@ -70,8 +70,8 @@ record MarkEnds(Map<String, Mark> marks) implements Step.Change {
         if (!canPlace(mark, order)) {
             return mark;
         }
-        int from = Marking.startOf(mark, order);
-        int to = Marking.endOf(mark, order);
+        int from = MarkRanges.startOf(mark, order);
+        int to = MarkRanges.endOf(mark, order);
         if (from >= to) {
             Dot near = Cursors.nameAt(order, Math.min(from, order.length() - 1));
             return new Mark(mark.name(), mark.value(), near, near, false);

@@ -28,7 +28,9 @@ final class Matches {
         pairs.removeIf(match -> one[match.index] != other[match.otherIndex]); // a collision of hashes
         pairs.sort(Comparator.comparingInt(Match::index));
         int[] otherIndexes = pairs.stream().mapToInt(Match::otherIndex).toArray();
-        return Ascending.longestIn(otherIndexes).stream().map(pairs::get).toList();
+        return IncreasingSubsequence.longestIn(otherIndexes).stream()
+                .map(pairs::get)
+                .toList();
     }
 
     /* Returns the hash of each window in the upper half and its index in the lower, sorted. */

@@ -10,7 +10,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
-/** The visible and removed elements of a sequence in their order, as runs in leaves. {@link Placing} decides where new ones go. */
+/** The visible and removed elements of a sequence in their order, as runs in leaves. {@link Inserter} decides where new ones go. */
 final class Order {
 
     /* A copy shares the leaves. Both sides get a new key, so each copies a leaf before editing it. Threads that copy a snapshot
@@ -25,7 +25,7 @@ final class Order {
     private int nextId;
     private transient int recent;
     private transient int recentRun;
-    private final AtomicReference<@Nullable Whereabouts> whereabouts;
+    private final AtomicReference<@Nullable LeafIndex> leafIndex;
 
     private final LastEdit last;
 
@@ -38,7 +38,7 @@ final class Order {
         this.key = key;
         this.leaves = leaves;
         authors = new Authors(key);
-        whereabouts = new AtomicReference<>();
+        leafIndex = new AtomicReference<>();
         last = new LastEdit();
     }
 
@@ -51,7 +51,7 @@ final class Order {
         recent = other.recent;
         recentRun = other.recentRun;
         last = other.last.copy();
-        whereabouts = new AtomicReference<@Nullable Whereabouts>(other.whereabouts.getAndSet(null));
+        leafIndex = new AtomicReference<@Nullable LeafIndex>(other.leafIndex.getAndSet(null));
         other.key = new Owner();
     }
 
@@ -60,7 +60,7 @@ final class Order {
     }
 
     /** Returns the order of packed runs. */
-    static Order of(Packing parts, Authors authors) {
+    static Order of(LeafPacker parts, Authors authors) {
         Order order = new Order(parts.content, parts.key, new Leaves(parts.leaves()));
         order.authors = authors;
         order.nextId = parts.nextId();
@@ -193,7 +193,7 @@ final class Order {
                 run = leaves.get(--leaf).find(name);
             }
             if (run < 0) {
-                leaf = whereabouts().leafOf(name);
+                leaf = leafIndex().leafOf(name);
                 run = leaf < 0 ? -1 : leaves.get(leaf).find(name);
             }
             if (run < 0) {
@@ -219,11 +219,11 @@ final class Order {
         return Objects.requireNonNull(find(dot.replica(), dot.counter()), "an element that is referred to is missing");
     }
 
-    private Whereabouts whereabouts() {
-        Whereabouts known = whereabouts.get();
+    private LeafIndex leafIndex() {
+        LeafIndex known = leafIndex.get();
         if (known == null) {
-            known = new Whereabouts(leaves, nextId);
-            whereabouts.set(known);
+            known = new LeafIndex(leaves, nextId);
+            leafIndex.set(known);
         }
         return known;
     }
@@ -335,7 +335,7 @@ final class Order {
         Leaf leaf = editable(at);
         leaf.extend(last.run, count);
         leaf.insertUnits(last.shown, units, 0, count);
-        Whereabouts known = whereabouts.getPlain();
+        LeafIndex known = leafIndex.getPlain();
         if (known != null) {
             known.put(name, count, leaf.id);
         }
@@ -369,8 +369,8 @@ final class Order {
             Math.addExact(leaves.length(), count);
         }
         if (leaves.size() == 0) {
-            leaves.addFirst(new Leaf(key, nextId++, content, Packing.FIRST_ROOM));
-            whereabouts.set(null);
+            leaves.addFirst(new Leaf(key, nextId++, content, LeafPacker.FIRST_ROOM));
+            leafIndex.set(null);
         }
         /* at the beginning of a leaf, the elements may continue the last run of the previous leaf */
         int at = before == null ? leaves.size() - 1 : before.leaf();
@@ -384,7 +384,7 @@ final class Order {
         int unit = shownBefore(at, run) + (offset > 0 && !leaf.isRemoved(run) ? offset : 0);
         recentRun = leaf.insert(run, offset, name, count, under, leftOf);
         recent = at;
-        Whereabouts known = whereabouts.getPlain();
+        LeafIndex known = leafIndex.getPlain();
         if (known != null) {
             known.put(name, Math.abs(count), leaf.id);
         }
@@ -478,10 +478,10 @@ final class Order {
 
     private void divide(int at) {
         last.forget();
-        List<Leaf> parts = Dividing.of(leaves.get(at), recentRun, at == leaves.size() - 1, nextId);
+        List<Leaf> parts = LeafSplitter.of(leaves.get(at), recentRun, at == leaves.size() - 1, nextId);
         nextId += parts.size() - 1;
         int added = leaves.divide(at, parts);
-        Whereabouts known = whereabouts.getPlain();
+        LeafIndex known = leafIndex.getPlain();
         if (known != null) {
             known.divided(leaves, nextId, at, added);
         }

@@ -50,9 +50,9 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         long name = order.nameOf(self, first);
         Causal<SequenceStore> delta;
         if (order.insertNext(index, name, units)) {
-            delta = commit(changed, new TypedDelta(order.content, self, first, units));
+            delta = commit(changed, new KeystrokeDelta(order.content, self, first, units));
         } else {
-            Anchor anchor = new Placing(order).insert(index, name, units);
+            Anchor anchor = new Inserter(order).insert(index, name, units);
             order.noteIndex(index + count);
             Dot parent = order.authors().dotOrStart(anchor.parent());
             Span inserted = new Span(self, first, count, parent, anchor.isLeft(), units);
@@ -116,7 +116,7 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     }
 
     /** Joins a delta in place if it continues the last one and this object has no observer; otherwise changes nothing. */
-    final boolean take(TypedDelta delta) {
+    final boolean take(KeystrokeDelta delta) {
         return !isObserved()
                 && store().isEditable(owner())
                 && delta.joinInto(
@@ -238,7 +238,7 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     public void checkInvariants() {
         super.checkInvariants();
         Order kept = order();
-        Order made = new Arranging(store().all(), store().content()).order();
+        Order made = new OrderBuilder(store().all(), store().content()).order();
         if (!Splices.between(kept, made).isEmpty() || kept.length() != made.length()) {
             throw new IllegalStateException("the order is " + value() + ", but should be another one");
         }

@@ -104,7 +104,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     /** If the texts differ, their characters get new names, and all marks are rewritten for these. */
     @Override
     public RichStore united(RichStore other, Reissue events) {
-        Map<Uniting.Element, Dot> names = new HashMap<>();
+        Map<SequenceUnion.Element, Dot> names = new HashMap<>();
         SequenceStore unitedText = text.united(other.text, events, names::put);
         if (names.isEmpty()) {
             return with(unitedText, marks.united(other.marks, events));
@@ -118,7 +118,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
             side.marks.forEach((key, writes) -> {
                 moved.put(key, DotFun.empty());
                 for (Stamped<Mark> write : writes.values()) {
-                    Mark mark = Marking.moved(Objects.requireNonNull(write.value()), side.text.order(), names);
+                    Mark mark = MarkRanges.moved(Objects.requireNonNull(write.value()), side.text.order(), names);
                     if (mark != null) {
                         shown.add(new Stamped<>(write.time(), mark));
                     }

@@ -97,7 +97,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /** Returns the text as passages with uniform marks. */
     @Override
     public List<Passage> value() {
-        return Marking.of(store()).passages(order());
+        return MarkRanges.of(store()).passages(order());
     }
 
     /**
@@ -108,7 +108,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Map<String, Object> marksAt(int index) {
-        return Map.copyOf(Marking.of(store()).at(Objects.checkIndex(index, length())));
+        return Map.copyOf(MarkRanges.of(store()).at(Objects.checkIndex(index, length())));
     }
 
     /**
@@ -213,7 +213,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         return inOneDelta(() -> {
             RichStore before = store();
             edit(edits);
-            for (Inheritance.Correction missing : Inheritance.corrections(before, store())) {
+            for (MarkInheritance.Correction missing : MarkInheritance.corrections(before, store())) {
                 write(missing.start(), missing.end(), missing.name(), missing.value(), missing.exactly());
             }
         });
@@ -287,7 +287,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : store().marks().entries()) {
             latest = latest.max(LastWriterWins.latest(entry.getValue()));
             boolean isCovered = entry.getValue().values().stream()
-                    .allMatch(old -> Marking.covers(mark, Objects.requireNonNull(old.value()), order()));
+                    .allMatch(old -> MarkRanges.covers(mark, Objects.requireNonNull(old.value()), order()));
             if (isCovered) {
                 touched.put(entry.getKey(), DotFun.empty());
             }
@@ -396,9 +396,9 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     public @Nullable RichTextChange change(RichStore before, RichStore after) {
         TextChange text = child().change(before.text(), after.text());
         TextChange spliced = text == null ? new TextChange(List.of()) : text;
-        Marking marking = Marking.of(before);
-        marking.apply(spliced);
-        List<RichTextChange.Marked> marked = marking.differencesTo(Marking.of(after));
+        MarkRanges ranges = MarkRanges.of(before);
+        ranges.apply(spliced);
+        List<RichTextChange.Marked> marked = ranges.differencesTo(MarkRanges.of(after));
         return text == null && marked.isEmpty() ? null : new RichTextChange(spliced, marked);
     }
 

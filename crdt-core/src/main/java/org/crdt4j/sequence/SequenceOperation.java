@@ -192,7 +192,7 @@ public sealed interface SequenceOperation {
             }
             Place place = order.at(index);
             Dot after = order.dot(place);
-            if (new Placing(order).isRightBelow(index)) {
+            if (new Inserter(order).isRightBelow(index)) {
                 return new Insert(inserted, Side.BEFORE, null, after, null);
             }
             boolean isOfAnother =
@@ -200,7 +200,7 @@ public sealed interface SequenceOperation {
             if (!isOfAnother) {
                 return new Insert(inserted, Side.AFTER, before, null, null);
             }
-            Dot nearest = order.authors().dotOrStart(new Placing(order).nearestLeft(place));
+            Dot nearest = order.authors().dotOrStart(new Inserter(order).nearestLeft(place));
             boolean isOwn =
                     nearest != null && nearest.replica().id() == after.replica().id();
             return new Insert(inserted, Side.BEFORE_OWN, before, after, isOwn ? nearest : null);

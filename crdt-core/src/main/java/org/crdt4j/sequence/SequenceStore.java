@@ -46,7 +46,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         private final boolean partial;
         private final @Nullable Owner owner;
         private volatile @Nullable SequenceStore arranged;
-        private @Nullable Absorbing absorbing;
+        private @Nullable DeltaIntegrator integrator;
 
         /* a hint for the next compaction, which remains valid after any change */
         private @Nullable Settling settling;
@@ -123,7 +123,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
 
     /** Returns all elements. The result must not be modified. */
     Elements all() {
-        return body.order == null ? elements() : Listing.of(body.order, elements());
+        return body.order == null ? elements() : OrderSpans.of(body.order, elements());
     }
 
     /** Returns the span of a single insert, or null for any other store. */
@@ -142,10 +142,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         }
         SequenceStore known = body.arranged;
         if (known == null) {
-            Arranging arranging = new Arranging(elements(), content);
-            Order made = arranging.order();
+            OrderBuilder builder = new OrderBuilder(elements(), content);
+            Order made = builder.order();
             Elements rest =
-                    arranging.waiting(Elements.ofRemoved(content, elements().removedElsewhere()));
+                    builder.waiting(Elements.ofRemoved(content, elements().removedElsewhere()));
             known = new SequenceStore(content, rest, made, false, null);
             known.settlingLike(this);
             if (body != OF_ONE_CHANGE) {
@@ -201,7 +201,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         SequenceStore smaller = this;
         CausalContext settled = isQuiet ? removed : before == null ? CausalContext.empty() : before.removed;
         if (!settled.isEmpty()) {
-            Elements left = Forgetting.in(present, content, settled.minus(needed));
+            Elements left = TombstoneCollector.in(present, content, settled.minus(needed));
             smaller = left == present ? this : of(left, content, body.partial);
         }
         if (smaller.body != OF_ONE_CHANGE) {
@@ -249,7 +249,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return this;
         }
         if (!body.partial && other.body.partial && other.body.order == null) {
-            return absorb(other, scope);
+            return integrate(other, scope);
         }
         if (isEmpty() && !other.body.partial && !other.isEmpty() && other.all().isUnknownTo(scope.mine())) {
             scope.markChanged();
@@ -275,10 +275,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
                 : this;
     }
 
-    private SequenceStore absorb(SequenceStore delta, JoinScope scope) {
+    private SequenceStore integrate(SequenceStore delta, JoinScope scope) {
         SequenceStore target = editable(scope.owner());
-        boolean changed = target.absorbing().join(delta.elements(), scope);
-        if (target.absorbing().isSlow()) {
+        boolean changed = target.integrator().join(delta.elements(), scope);
+        if (target.integrator().isSlow()) {
             scope.markChanged();
             return of(target.all(), content, false).settlingLike(target).joinAll(delta, scope);
         }
@@ -289,11 +289,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return this;
     }
 
-    private Absorbing absorbing() {
-        Absorbing known = body.absorbing;
+    private DeltaIntegrator integrator() {
+        DeltaIntegrator known = body.integrator;
         if (known == null) {
-            known = new Absorbing(order(), elements());
-            body.absorbing = known;
+            known = new DeltaIntegrator(order(), elements());
+            body.integrator = known;
         }
         return known;
     }
@@ -306,7 +306,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return false;
         }
         Span span = delta.inserted();
-        return span != null && absorbing().insert(span, seen);
+        return span != null && integrator().insert(span, seen);
     }
 
     @Override
@@ -351,14 +351,14 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     }
 
     /** Does the same, and reports the new name of each element. */
-    SequenceStore united(SequenceStore other, Reissue events, BiConsumer<Uniting.Element, Dot> names) {
-        List<Uniting.Element> elements = Uniting.of(this, other, events);
+    SequenceStore united(SequenceStore other, Reissue events, BiConsumer<SequenceUnion.Element, Dot> names) {
+        List<SequenceUnion.Element> elements = SequenceUnion.of(this, other, events);
         if (elements.isEmpty()) {
             return bottom();
         }
         List<Span> again = new ArrayList<>();
         Dot last = null;
-        for (Uniting.Element element : elements) {
+        for (SequenceUnion.Element element : elements) {
             Dot next = events.next();
             Object unit = content.make(1);
             Array.set(unit, 0, element.unit());

@@ -8,14 +8,14 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 
 /** The delta of an insert that continues the element with the preceding number, as most keystrokes do. */
-final class TypedDelta extends Causal<SequenceStore> {
+final class KeystrokeDelta extends Causal<SequenceStore> {
 
     private final Content content;
     final ReplicaId origin;
     final long first;
     final Object units;
 
-    TypedDelta(Content content, ReplicaId origin, long first, Object units) {
+    KeystrokeDelta(Content content, ReplicaId origin, long first, Object units) {
         this.content = content;
         this.origin = origin;
         this.first = first;

@@ -4,13 +4,13 @@ package org.crdt4j.sequence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inserts individual elements into an {@link Order}, at the places that {@link Arranging} would give them.
+ * Inserts individual elements into an {@link Order}, at the places that {@link OrderBuilder} would give them.
  *
  * <p>The tree is that of Weidner and Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023, with
  * two changes. Only visible elements become parents, so each replica can drop removed ones independently. And the order of siblings depends
  * on their authors: see {@link Siblings}.
  */
-final class Placing {
+final class Inserter {
 
     /* The right subtrees of an element follow it directly. `under` is the nearest element whose right subtree contains a given one, so a
      * subtree ends at the first element whose `under` is before its root. */
@@ -24,7 +24,7 @@ final class Placing {
     private final Order order;
     private int steps;
 
-    Placing(Order order) {
+    Inserter(Order order) {
         this.order = order;
     }
 

@@ -16,7 +16,7 @@ import org.crdt4j.crdt.TextChange;
 import org.jspecify.annotations.Nullable;
 
 /** The marks of each range of a text: for each name, the latest mark that covers it. */
-final class Marking {
+final class MarkRanges {
 
     private record Write(Dot dot, Stamped<Mark> mark) {}
 
@@ -26,14 +26,14 @@ final class Marking {
     /* the marks from each index up to the next; the last index is the length */
     private final TreeMap<Integer, Map<String, Mark>> parts = new TreeMap<>();
 
-    private Marking(int length) {
+    private MarkRanges(int length) {
         parts.put(0, Map.of());
         parts.put(length, Map.of());
     }
 
-    static Marking of(RichStore store) {
+    static MarkRanges of(RichStore store) {
         Order order = store.text().order();
-        Marking marking = new Marking(order.length());
+        MarkRanges ranges = new MarkRanges(order.length());
         if (!store.marks().isEmpty()) {
             List<Write> writes = new ArrayList<>();
             store.marks().forEach((key, marks) -> {
@@ -42,9 +42,9 @@ final class Marking {
                 }
             });
             writes.sort(LATEST_LAST);
-            writes.forEach(write -> marking.add(write.mark.value(), order));
+            writes.forEach(write -> ranges.add(write.mark.value(), order));
         }
-        return marking;
+        return ranges;
     }
 
     /* a mark takes effect once the characters at both of its ends have arrived */
@@ -101,7 +101,7 @@ final class Marking {
      * @param names the new names of the visible characters
      * @return the mark, or null if it covers no character
      */
-    static @Nullable Mark moved(Mark mark, Order order, Map<Uniting.Element, Dot> names) {
+    static @Nullable Mark moved(Mark mark, Order order, Map<SequenceUnion.Element, Dot> names) {
         int from = startOf(mark, order);
         int to = endOf(mark, order);
         if (from < 0 || from >= to) {
@@ -111,8 +111,8 @@ final class Marking {
         return new Mark(
                 mark.name(),
                 mark.value(),
-                Objects.requireNonNull(names.get(Uniting.elementAt(order, from))),
-                end == order.length() ? null : names.get(Uniting.elementAt(order, end)),
+                Objects.requireNonNull(names.get(SequenceUnion.elementAt(order, from))),
+                end == order.length() ? null : names.get(SequenceUnion.elementAt(order, end)),
                 mark.includesEnd());
     }
 
@@ -185,7 +185,7 @@ final class Marking {
     }
 
     /** Returns the ranges whose marks differ in a later marking of the same text. */
-    List<Marked> differencesTo(Marking later) {
+    List<Marked> differencesTo(MarkRanges later) {
         List<Marked> marked = new ArrayList<>();
         int from = 0;
         while (from < length()) {

@@ -8,7 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the order of many elements at once. */
-final class Arranging {
+final class OrderBuilder {
 
     /* An in-order traversal of the tree: the left subtrees of an element, with the nearest sibling last; the element; its right
      * subtrees, with the nearest sibling first. Each further element of a span is a right child of the previous one. An explicit stack
@@ -21,7 +21,7 @@ final class Arranging {
 
     private final List<Span> spans;
     private final int size;
-    private final Packing packing;
+    private final LeafPacker packer;
     private final Authors authors;
 
     /* for each span: its first name, ascending; its parent; the nearest element whose right subtree contains it, once known */
@@ -40,11 +40,11 @@ final class Arranging {
     private int[] stack = new int[16 * FRAME];
     private int depth;
 
-    Arranging(Elements elements, Content content) {
+    OrderBuilder(Elements elements, Content content) {
         spans = elements.spans();
         size = spans.size();
-        packing = new Packing(content);
-        authors = new Authors(packing.key);
+        packer = new LeafPacker(content);
+        authors = new Authors(packer.key);
         names = new long[size];
         parents = new long[size];
         unders = new long[size];
@@ -89,7 +89,7 @@ final class Arranging {
             depth -= FRAME;
             visit(stack[depth], stack[depth + 1], stack[depth + 2], stack[depth + 3] == 1);
         }
-        return Order.of(packing, authors);
+        return Order.of(packer, authors);
     }
 
     /** Returns the elements that have a missing ancestor. Call {@link #order} first. */
@@ -267,7 +267,7 @@ final class Arranging {
     private void add(int span, int from, int to) {
         if (from < to) {
             @Nullable Object units = contents[span];
-            packing.add(
+            packer.add(
                     names[span] + from,
                     units == null ? from - to : to - from,
                     from == 0 ? unders[span] : names[span] + from - 1,

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 
 /** Finds a longest increasing subsequence, in O(n log n). */
-final class Ascending {
+final class IncreasingSubsequence {
 
     private static final int NONE = -1;
 
-    private Ascending() {}
+    private IncreasingSubsequence() {}
 
     /** Returns the indexes of its numbers. Negative numbers are skipped. */
     static List<Integer> longestIn(int[] numbers) {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Lists the elements of an order by their names. */
-final class Listing {
+final class OrderSpans {
 
-    private Listing() {}
+    private OrderSpans() {}
 
     /** Returns the elements of an order together with some that are not placed. */
     static Elements of(Order order, Elements others) {

@@ -10,12 +10,12 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Reissue;
 
 /** Merges two sequences that should be equal but differ. */
-final class Uniting {
+final class SequenceUnion {
 
     /* If an identity was used twice, one name may stand for two things. */
     record Element(Dot name, Object unit) {}
 
-    private Uniting() {}
+    private SequenceUnion() {}
 
     /**
      * Returns the visible elements of both stores in one order.

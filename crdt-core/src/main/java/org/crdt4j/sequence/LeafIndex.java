@@ -4,7 +4,7 @@ package org.crdt4j.sequence;
 import java.util.Arrays;
 
 /** Maps each element of an {@link Order} to the position of its leaf. */
-final class Whereabouts {
+final class LeafIndex {
 
     private final NameIndex names = new NameIndex();
 
@@ -13,7 +13,7 @@ final class Whereabouts {
     private int[] places;
     private int[] ids;
 
-    Whereabouts(Leaves leaves, int nextId) {
+    LeafIndex(Leaves leaves, int nextId) {
         places = new int[nextId];
         ids = new int[leaves.size()];
         int count = 0;

@@ -4,9 +4,9 @@ package org.crdt4j.sequence;
 import java.util.List;
 
 /** Splits a full leaf. */
-final class Dividing {
+final class LeafSplitter {
 
-    private Dividing() {}
+    private LeafSplitter() {}
 
     /**
      * Returns the leaves that replace a full one. One of them keeps its id.
@@ -45,7 +45,7 @@ final class Dividing {
     }
 
     private static List<Leaf> pack(Leaf full, int firstRuns, int mostUnits, int nextId) {
-        Packing parts = new Packing(full, firstRuns, mostUnits, nextId);
+        LeafPacker parts = new LeafPacker(full, firstRuns, mostUnits, nextId);
         Object units = full.content.make(full.shown());
         full.copyUnits(0, full.shown(), units, 0);
         int position = 0;

@@ -16,7 +16,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /** Joins inserts and removals into an order in place, which is fast for small deltas. The result is that of {@link Elements#join}. */
-final class Absorbing {
+final class DeltaIntegrator {
 
     /* Elements whose parent is missing are kept in `waiting`, and are placed as soon as the parent is. `hanging` maps each missing
      * parent to its waiting children, so that they need not be scanned for each arrival. */
@@ -24,14 +24,14 @@ final class Absorbing {
     private final Content content;
     private final Order order;
     private final Elements waiting;
-    private final Placing placing;
+    private final Inserter inserter;
     private final TreeMap<Dot, List<Dot>> hanging = new TreeMap<>();
 
-    Absorbing(Order order, Elements waiting) {
+    DeltaIntegrator(Order order, Elements waiting) {
         this.content = order.content;
         this.order = order;
         this.waiting = waiting;
-        this.placing = new Placing(order);
+        this.inserter = new Inserter(order);
         for (Span span : waiting.spans()) {
             if (span.parent() != null) {
                 hanging.computeIfAbsent(span.parent(), key -> new ArrayList<>(1))
@@ -42,11 +42,11 @@ final class Absorbing {
 
     /** Joins a partial delta, and returns whether anything changed. */
     boolean join(Elements delta, JoinScope scope) {
-        placing.begin();
+        inserter.begin();
         boolean changed = false;
         List<Span> unplaced = new ArrayList<>(0);
         for (Span span : delta.longestSpans()) {
-            if (placing.isSlow()) {
+            if (inserter.isSlow()) {
                 return true;
             }
             if (insert(span, scope.mine())) {
@@ -76,7 +76,7 @@ final class Absorbing {
 
     /** Returns whether placing has taken so many steps that rebuilding the order is faster. */
     boolean isSlow() {
-        return placing.isSlow();
+        return inserter.isSlow();
     }
 
     /** Inserts new elements if their parent is placed, and returns whether it did. */
@@ -156,7 +156,7 @@ final class Absorbing {
                 }
             }
         }
-        while (!ready.isEmpty() && !placing.isSlow()) {
+        while (!ready.isEmpty() && !inserter.isSlow()) {
             Span span = ready.remove();
             if (waiting.take(span)) {
                 place(span);
@@ -173,7 +173,7 @@ final class Absorbing {
     private void place(Span span) {
         int count = span.isRemoved() ? -span.length() : span.length();
         long name = order.nameOf(span.origin(), span.first());
-        placing.insert(name, count, order.authors().find(span.parent()), span.left(), span.units());
+        inserter.insert(name, count, order.authors().find(span.parent()), span.left(), span.units());
     }
 
     /* Queues the elements that wait for an element of a span. `hanging` lacks the parts that were split off a waiting span. */

@@ -14,27 +14,27 @@ import org.jspecify.annotations.Nullable;
  * Determines the marks that new text inherits from its visible neighbours. The ends of the marks give this result by themselves, unless one
  * is at a removed character: the new text may lie on either side of that.
  */
-final class Inheritance {
+final class MarkInheritance {
 
     /** A mark that has to be written; without a value, it removes the marks of that name. */
     record Correction(
             int start, int end, String name, @Nullable Object value, boolean exactly) {}
 
-    private Inheritance() {}
+    private MarkInheritance() {}
 
     /** Returns the marks to write after a local edit, so that the inserted text has the marks that a user expects. */
     static List<Correction> corrections(RichStore before, RichStore after) {
         Order order = after.text().order();
         List<Correction> corrections = new ArrayList<>();
-        Marking old = null;
-        Marking now = null;
+        MarkRanges old = null;
+        MarkRanges now = null;
         int shift = 0;
         for (Splices.Splice splice : Splices.between(before.text().order(), order)) {
             int start = splice.index();
             int end = start + Content.length(splice.inserted());
             if (start < end && isBesideRemovedEnd(after, start, end)) {
-                old = old == null ? Marking.of(before) : old;
-                now = now == null ? Marking.of(after) : now;
+                old = old == null ? MarkRanges.of(before) : old;
+                now = now == null ? MarkRanges.of(after) : now;
                 int from = start - shift;
                 Map<String, Mark> expected = splice.removed() == 0
                         ? inherited(old, from - 1, from)
@@ -74,9 +74,9 @@ final class Inheritance {
     }
 
     /* Returns the marks of one character that grow, and those that do not grow if a second character has them too. */
-    private static Map<String, Mark> inherited(Marking marking, int first, int second) {
-        Map<String, Mark> marks = new TreeMap<>(first < 0 ? Map.of() : marking.marksAt(first));
-        Map<String, Object> following = marking.at(second);
+    private static Map<String, Mark> inherited(MarkRanges ranges, int first, int second) {
+        Map<String, Mark> marks = new TreeMap<>(first < 0 ? Map.of() : ranges.marksAt(first));
+        Map<String, Object> following = ranges.at(second);
         marks.values()
                 .removeIf(mark -> mark.includesEnd() && !Objects.equals(mark.value(), following.get(mark.name())));
         return marks;

@@ -7,14 +7,14 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
 
 /** Drops removed elements that have no remaining descendants. */
-final class Forgetting {
+final class TombstoneCollector {
 
     /* Each element of a span is the parent of the next, so only the end of a span can be dropped. */
 
     private final List<Span> spans;
     private final int[] needed;
 
-    private Forgetting(Elements elements) {
+    private TombstoneCollector(Elements elements) {
         spans = elements.spans();
         needed = new int[spans.size()];
     }
@@ -28,11 +28,11 @@ final class Forgetting {
      * @return the remaining elements; the same object if none was dropped
      */
     static Elements in(Elements elements, Content content, DotCover settled) {
-        Forgetting forgetting = new Forgetting(elements);
-        for (int index = 0; index < forgetting.spans.size(); index++) {
-            forgetting.keep(index, kept(forgetting.spans.get(index), settled));
+        TombstoneCollector collector = new TombstoneCollector(elements);
+        for (int index = 0; index < collector.spans.size(); index++) {
+            collector.keep(index, kept(collector.spans.get(index), settled));
         }
-        return forgetting.rest(elements, content);
+        return collector.rest(elements, content);
     }
 
     /* returns how many elements of a span are kept regardless of their descendants */

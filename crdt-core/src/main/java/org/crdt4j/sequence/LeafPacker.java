@@ -7,7 +7,7 @@ import org.crdt4j.causality.DotStore.Owner;
 import org.jspecify.annotations.Nullable;
 
 /** Fills leaves with runs in their order, and splits runs that are too long for one leaf. */
-final class Packing {
+final class LeafPacker {
 
     /** The initial capacity of the first leaf, in runs. Most texts and lists are small. */
     static final int FIRST_ROOM = 4;
@@ -25,7 +25,7 @@ final class Packing {
     private int filled;
 
     /** Starts a new order, whose leaves get some free capacity. */
-    Packing(Content content) {
+    LeafPacker(Content content) {
         this.content = content;
         key = new Owner();
         mostRuns = Math.max(1, content.mostRuns * 7 / 8);
@@ -44,7 +44,7 @@ final class Packing {
      * @param mostUnits the maximum number of units in each leaf
      * @param nextId the id of the second leaf; the first keeps that of the full one
      */
-    Packing(Leaf full, int firstRuns, int mostUnits, int nextId) {
+    LeafPacker(Leaf full, int firstRuns, int mostUnits, int nextId) {
         content = full.content;
         key = full.key;
         this.firstRuns = firstRuns;
