@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -46,12 +45,6 @@ public final class Dissemination {
     /** The most announcements that wait for one peer. */
     private static final int HAVES = 1024;
 
-    /** The delay between a push that also went to other peers and the digest to the next of them. */
-    static final long FOLLOW_UP_NANOS = 250_000_000;
-
-    /** The minimum pause between such digests. */
-    private static final long FOLLOW_UP_PAUSE_NANOS = 1_000_000_000;
-
     private final ReplicaId self;
     private final SortedMap<ReplicaId, Peer> peers = new TreeMap<>();
     private final Consumer<ReplicaId> wake;
@@ -61,11 +54,9 @@ public final class Dissemination {
     private final Missing missing;
     private final Distances distances;
     private final Tree tree;
+    private final FollowUps followUps;
     private List<ReplicaId> reach = List.of();
     private long reachOf = -1;
-    private final Set<ReplicaId> toFollowUp = new TreeSet<>();
-    private long followUpAt = Long.MAX_VALUE;
-    private long nextFollowUpFrom = Long.MIN_VALUE;
     private long haveAt = Long.MAX_VALUE;
     private long collapses;
     private long grafts;
@@ -90,6 +81,7 @@ public final class Dissemination {
         news = new FreshDeltas(distances, peers.keySet());
         missing = new Missing(distances::to);
         tree = new Tree(peers, this::say, distances::to);
+        followUps = new FollowUps(self);
     }
 
     /**
@@ -135,9 +127,7 @@ public final class Dissemination {
      */
     public void unlinked(ReplicaId peer, long now) {
         remove(peer);
-        if (followUpAt != Long.MAX_VALUE) {
-            followUpAt = now;
-        }
+        followUps.expedite(now);
     }
 
     private void remove(ReplicaId peer) {
@@ -205,10 +195,13 @@ public final class Dissemination {
         if (!peer.told.equals(reached) && send.test(to, new LinkMessage.Reach(reached))) {
             peer.told = reached;
         }
+        boolean isFirst = !peer.outbox.hasPushes();
         if (!peer.outbox.push(body)) {
             collapses++;
         }
-        wake.accept(to);
+        if (isFirst) {
+            wake.accept(to);
+        }
     }
 
     private void announce(ReplicaId to, Peer peer, long id, long now) {
@@ -272,8 +265,8 @@ public final class Dissemination {
                 next = other;
             }
         }
-        if (next != null && toFollowUp.add(next)) {
-            followUpAt = Math.min(followUpAt, Math.max(now + FOLLOW_UP_NANOS, nextFollowUpFrom));
+        if (next != null) {
+            followUps.add(next, now);
         }
     }
 
@@ -412,9 +405,7 @@ public final class Dissemination {
             haveAt = Long.MAX_VALUE;
             peers.forEach(this::sayWhatThereIs);
         }
-        if (now >= followUpAt) {
-            followUp(now);
-        }
+        followUp(now);
         missing.due(now, (id, announcer) -> {
             Peer peer = peers.get(announcer);
             if (peer != null) {
@@ -431,14 +422,11 @@ public final class Dissemination {
      * @param time the earliest time of the next one
      */
     public void followUpFrom(long time) {
-        nextFollowUpFrom = Math.max(nextFollowUpFrom, time);
-        if (followUpAt != Long.MAX_VALUE) {
-            followUpAt = Math.max(followUpAt, time);
-        }
+        followUps.postpone(time);
     }
 
     private void followUp(long now) {
-        for (ReplicaId next : toFollowUp) {
+        for (ReplicaId next : followUps.takeDue(now)) {
             Peer peer = peers.get(next);
             // A peer that is still getting an answer would request the same data again.
             if (peer != null && !peer.outbox.isAnswering()) {
@@ -447,9 +435,6 @@ public final class Dissemination {
                 news.followUps++;
             }
         }
-        toFollowUp.clear();
-        followUpAt = Long.MAX_VALUE;
-        nextFollowUpFrom = now + FOLLOW_UP_PAUSE_NANOS;
     }
 
     private void sayWhatThereIs(ReplicaId to, Peer peer) {
@@ -467,7 +452,7 @@ public final class Dissemination {
      * @return the time
      */
     public long deadline() {
-        return Math.min(Math.min(haveAt, followUpAt), missing.deadline());
+        return Math.min(Math.min(haveAt, followUps.deadline()), missing.deadline());
     }
 
     /**

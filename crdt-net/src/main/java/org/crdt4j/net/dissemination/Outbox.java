@@ -101,6 +101,15 @@ public final class Outbox {
     }
 
     /**
+     * Returns whether pushes wait.
+     *
+     * @return true until the last one is taken or dropped
+     */
+    public boolean hasPushes() {
+        return !pushes.isEmpty();
+    }
+
+    /**
      * Returns whether pushes were dropped and the digest that replaces them is still waiting.
      *
      * @return true until that digest is taken

@@ -99,7 +99,7 @@ final class ConnectionThreads {
         int count = connection.read(buffer);
         while (count >= 0) {
             driver.counters().bytesIn.add(count);
-            if (!driver.isEnding(link)) {
+            if (!link.isEnding()) {
                 decode(decoder, buffer, count);
             }
             count = connection.read(buffer);
@@ -144,7 +144,7 @@ final class ConnectionThreads {
             if (link.established) {
                 decoder.limit(Frame.LIMIT);
             }
-            if (driver.isEnding(link)) {
+            if (link.isEnding()) {
                 return;
             }
         }

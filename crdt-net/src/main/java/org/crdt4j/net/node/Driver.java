@@ -57,6 +57,7 @@ final class Driver {
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile boolean leaving;
     private boolean stopped;
+    private long timerDueAt = Long.MAX_VALUE;
 
     Driver(NodeSetup setup, NodeRecorder recorder, List<NodeListener> listeners) {
         this.pushes = new PushFeed(setup.participant(), body -> step((engine, now) -> engine.push(body, now)));
@@ -304,10 +305,10 @@ final class Driver {
     private boolean awaitDeadline() throws InterruptedException {
         lock.lock();
         try {
-            long wait = engine.deadline() - now();
-            while (wait > 0 && !stopped) {
-                timerMoved.awaitNanos(wait);
-                wait = engine.deadline() - now();
+            timerDueAt = engine.deadline();
+            while (timerDueAt > now() && !stopped) {
+                timerMoved.awaitNanos(timerDueAt - now());
+                timerDueAt = engine.deadline();
             }
             return !stopped;
         } finally {
@@ -342,8 +343,11 @@ final class Driver {
         lock.lock();
         try {
             result = step.ask(engine, now());
-            if (engine.outputs().takeDeadlineMoved()) {
+            long deadline = engine.outputs().takeDeadline();
+            if (deadline < timerDueAt) {
                 timerMoved.signalAll();
+            }
+            if (deadline != Long.MAX_VALUE) {
                 changed.signalAll();
             }
             actions = engine.outputs().take();
@@ -353,10 +357,6 @@ final class Driver {
         }
         actions.forEach(this::perform);
         return result;
-    }
-
-    boolean isEnding(Link link) {
-        return stepFor((engine, now) -> link.phase == Link.Phase.ENDING || link.phase == Link.Phase.ENDED);
     }
 
     /** Removes a link whose connection is closed. */

@@ -42,7 +42,8 @@ final class Link {
     final Outbox outbox;
     final Deque<LinkMessage> control = new ArrayDeque<>();
 
-    Phase phase = Phase.GREETING;
+    /** Changed by the engine only. */
+    volatile Phase phase = Phase.GREETING;
 
     @Nullable
     Identity peer;
@@ -97,6 +98,12 @@ final class Link {
         this.attempt = attempt;
         this.liveness = liveness;
         this.outbox = outbox;
+    }
+
+    /** Returns whether incoming messages are discarded. Thread-safe. */
+    boolean isEnding() {
+        Phase current = phase;
+        return current == Phase.ENDING || current == Phase.ENDED;
     }
 
     /** Extends the deadlines of the peer after this node has stalled. */

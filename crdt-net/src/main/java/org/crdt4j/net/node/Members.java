@@ -276,7 +276,7 @@ final class Members {
         }
         long deadline = membership.deadline();
         if (deadline < knownDeadline) {
-            outputs.deadlineMoved();
+            outputs.deadlineAt(deadline);
         }
         knownDeadline = deadline;
     }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /** The actions that the {@link Engine} requests, collected until they are performed. */
 final class Outputs {
     private List<Action> actions = new ArrayList<>();
-    private boolean deadlineMoved;
+    private long deadline = Long.MAX_VALUE;
 
     void add(Action action) {
         actions.add(action);
@@ -28,7 +28,12 @@ final class Outputs {
 
     /** Notes that the next deadline may be earlier than before. */
     void deadlineMoved() {
-        deadlineMoved = true;
+        deadline = Long.MIN_VALUE;
+    }
+
+    /** Notes a new deadline. Unlike {@link #deadlineMoved}, this wakes no timer that is due by then anyway. */
+    void deadlineAt(long time) {
+        deadline = Math.min(deadline, time);
     }
 
     /** Takes the actions since the last call. */
@@ -41,10 +46,10 @@ final class Outputs {
         return taken;
     }
 
-    /** Returns whether a deadline has moved since the last call. */
-    boolean takeDeadlineMoved() {
-        boolean moved = deadlineMoved;
-        deadlineMoved = false;
-        return moved;
+    /** Returns a lower bound of the deadlines that are new since the last call; {@link Long#MAX_VALUE} if there are none. */
+    long takeDeadline() {
+        long taken = deadline;
+        deadline = Long.MAX_VALUE;
+        return taken;
     }
 }

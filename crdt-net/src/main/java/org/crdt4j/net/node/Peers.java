@@ -312,9 +312,11 @@ final class Peers {
      */
     private void changed(long now) {
         long deadline = dissemination.deadline();
-        boolean sooner = !members.isLargeCluster() && antiEntropy.changed(now);
-        if (sooner || deadline < knownDeadline) {
-            outputs.deadlineMoved();
+        if (!members.isLargeCluster() && antiEntropy.changed(now)) {
+            outputs.deadlineAt(antiEntropy.deadline());
+        }
+        if (deadline < knownDeadline) {
+            outputs.deadlineAt(deadline);
         }
         knownDeadline = deadline;
     }

@@ -39,6 +39,15 @@ final class DisseminationTest extends ThreePeers {
     }
 
     @Test
+    void writer_isWokenOnlyForTheFirstOfTheWaitingPushes() {
+        dissemination.spread(DELTA, null, 0);
+        awake.clear();
+        outboxes.get(B).poll();
+        dissemination.spread(DELTA, null, 0);
+        assertEquals(List.of(B), awake);
+    }
+
+    @Test
     void deltaThatIsNoNews_goesNowhere() {
         dissemination.received(DELTA, A, false, 0);
         dissemination.received(DELTA, B, false, 0);
@@ -105,13 +114,14 @@ final class DisseminationTest extends ThreePeers {
         List.of(A, B, C).forEach(peer -> dissemination.reaches(peer, List.of(A, B, C, SELF)));
         dissemination.received(DELTA, A, true, 0);
         dissemination.received(DELTA, A, true, 1000);
-        assertEquals(Dissemination.FOLLOW_UP_NANOS, dissemination.deadline());
-        dissemination.tick(Dissemination.FOLLOW_UP_NANOS - 1);
+        assertEquals(FollowUps.DELAY_NANOS, dissemination.deadline());
+        dissemination.tick(FollowUps.DELAY_NANOS - 1);
         assertEquals(List.of(), asked());
-        dissemination.tick(Dissemination.FOLLOW_UP_NANOS);
+        dissemination.tick(FollowUps.DELAY_NANOS);
         assertEquals(List.of(C), asked(), "next after 2:1 comes 3");
-        dissemination.received(DELTA, C, true, Dissemination.FOLLOW_UP_NANOS);
-        assertEquals(Dissemination.FOLLOW_UP_NANOS + 1_000_000_000, dissemination.deadline(), "once a second at most");
+        dissemination.received(DELTA, C, true, FollowUps.DELAY_NANOS);
+        assertEquals(
+                FollowUps.DELAY_NANOS + 1_000_000_000 + SELF.id(), dissemination.deadline(), "once a second at most");
         dissemination.tick(dissemination.deadline());
         assertEquals(List.of(A), asked(), "the one who pushed has it; after the last comes the first");
         assertEquals(Long.MAX_VALUE, dissemination.deadline());

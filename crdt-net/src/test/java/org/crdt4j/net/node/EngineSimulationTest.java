@@ -62,6 +62,21 @@ final class EngineSimulationTest {
     }
 
     @Test
+    void steadyChanges_wakeATimerOnlyForAnEarlierDeadline() {
+        var cluster = cluster(1);
+        var nodes = cluster.mesh(4);
+        cluster.run(Duration.ofSeconds(20));
+        nodes.forEach(node -> node.needlessWakeUps = 0);
+        for (int change = 0; change < 100; change++) {
+            nodes.get(change % 4).replica.add("x" + change);
+            cluster.run(Duration.ofMillis(100));
+        }
+        for (var node : nodes) {
+            assertEquals(0, node.needlessWakeUps, "seed 1");
+        }
+    }
+
+    @Test
     void everyNodeWithItselfAmongTheSeeds_dialsItselfOnce() {
         var cluster = cluster(1);
         var node = cluster.add(1, 1);

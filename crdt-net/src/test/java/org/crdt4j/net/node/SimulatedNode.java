@@ -37,6 +37,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
     boolean up = true;
     int losses;
     long bytesOut;
+
+    /** How often an event has woken the timer, although its deadline stayed the same. */
+    int needlessWakeUps;
+
     private long tickAt = Long.MAX_VALUE;
 
     SimulatedNode(SimulatedCluster<P> cluster, P replica, PeerAddress address, List<PeerAddress> seeds) {
@@ -74,10 +78,12 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
 
     void step(Consumer<Engine> step) {
         step.accept(engine);
-        boolean moved = engine.outputs().takeDeadlineMoved();
+        long deadline = engine.outputs().takeDeadline();
         engine.outputs().take().forEach(this::perform);
-        if (moved) {
+        long planned = tickAt;
+        if (deadline < planned) {
             planTick();
+            needlessWakeUps += tickAt == planned ? 1 : 0;
         }
     }
 
@@ -133,7 +139,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         cluster.closed(end);
     }
 
-    // --- the counterpart of the writer of a Wire
+    // --- the counterpart of LinkWriter
 
     /** Sends what is queued, as long as the connection accepts it. */
     void pump(@Nullable SimulatedEnd<P> end) {
@@ -183,10 +189,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         Frame.<RuntimeException>encode(kind, body, frame -> cluster.send(end, frame, kind));
     }
 
-    // --- the counterpart of the reader of a Wire
+    // --- the counterpart of the reader of ConnectionThreads
 
     void arrive(SimulatedEnd<P> end, byte[] bytes) {
-        if (end.closed || !up || isEnding(end.link)) {
+        if (end.closed || !up || end.link.isEnding()) {
             return;
         }
         try {
@@ -198,7 +204,7 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 if (end.link.established) {
                     end.decoder.limit(Frame.LIMIT);
                 }
-                message = isEnding(end.link) ? null : end.decoder.next();
+                message = end.link.isEnding() ? null : end.decoder.next();
             }
         } catch (RefusedException e) {
             end.assembler.release();
@@ -206,10 +212,6 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
         } catch (PowerFailure failure) {
             crash();
         }
-    }
-
-    private static boolean isEnding(Link link) {
-        return link.phase == Link.Phase.ENDING || link.phase == Link.Phase.ENDED;
     }
 
     private void take(SimulatedEnd<P> end, LinkMessage message) throws RefusedException {
