@@ -227,17 +227,18 @@ abstract class GossipContract extends LiveNodes {
 
     @Test
     void nodesThatDialEachOther_keepOneLink() throws Exception {
+        Transport.Endpoint[] endpoints = new Transport.Endpoint[3];
         PeerAddress[] addresses = new PeerAddress[3];
         for (int i = 0; i < 3; i++) {
-            try (Transport.Endpoint door = transport().bind(new PeerAddress("127.0.0.1", 0))) {
-                addresses[i] = door.address();
-            }
+            endpoints[i] = transport().bind(new PeerAddress("127.0.0.1", 0));
+            addresses[i] = endpoints[i].address();
         }
         List<GossipNode> mesh = new ArrayList<>();
         List<FakeReplica> replicas = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             FakeReplica replica = new FakeReplica(i + 1);
             GossipNode.Builder builder = builder(replica)
+                    .transport(new BoundTransport(transport(), endpoints[i]))
                     .listen(addresses[i].host(), addresses[i].port())
                     // Includes its own address: all nodes can have the same list.
                     .seeds(addresses[0].toString(), addresses[1].toString(), addresses[2].toString());
