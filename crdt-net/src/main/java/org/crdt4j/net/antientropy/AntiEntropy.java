@@ -58,7 +58,7 @@ public final class AntiEntropy {
     /** Another peer may be asked after this part of the answer timeout without a further part of the answer. */
     private static final int IMPATIENCE = 5;
 
-    private static final class Peer {
+    private static final class PeerTimes {
         private final ReplicaId id;
         private final long linkedAt;
         private long compared;
@@ -70,7 +70,7 @@ public final class AntiEntropy {
         /** Whether it failed to answer a request in time; until it answers, requests to other peers do not wait for it. */
         private boolean owes;
 
-        Peer(ReplicaId id, long now) {
+        PeerTimes(ReplicaId id, long now) {
             this.id = id;
             linkedAt = now;
             compared = now;
@@ -82,20 +82,20 @@ public final class AntiEntropy {
     private final DigestTiming pace;
     private final RandomGenerator random;
     private final Predicate<ReplicaId> isBusy;
-    private final SortedMap<ReplicaId, Peer> peers = new TreeMap<>();
+    private final SortedMap<ReplicaId, PeerTimes> peers = new TreeMap<>();
     private long interval;
     private long dueAt;
 
     private boolean isCompared;
 
     /** The peer that gets a digest outside the rounds, at {@code sourceDueAt}; null if there is none. */
-    private @Nullable Peer source;
+    private @Nullable PeerTimes source;
 
     private long sourceDueAt = Long.MAX_VALUE;
     private long quietUntil;
 
     /** The peer that was asked for missing changes. Others wait until {@code askedUntil}, at the latest until {@code askedAtMostUntil}. */
-    private @Nullable Peer asked;
+    private @Nullable PeerTimes asked;
 
     /** The pause after the last refusal, which ends at {@code refusedUntil}. */
     private long refusalPause;
@@ -138,7 +138,7 @@ public final class AntiEntropy {
      */
     public void linked(ReplicaId peer, long now) {
         unlinked(peer);
-        peers.put(peer, new Peer(peer, now));
+        peers.put(peer, new PeerTimes(peer, now));
     }
 
     /**
@@ -147,7 +147,7 @@ public final class AntiEntropy {
      * @param peer the peer
      */
     public void unlinked(ReplicaId peer) {
-        Peer gone = peers.remove(peer);
+        PeerTimes gone = peers.remove(peer);
         if (gone != null && gone == source) {
             source = null;
             sourceDueAt = Long.MAX_VALUE;
@@ -165,7 +165,7 @@ public final class AntiEntropy {
      * @return false while another peer is answering
      */
     public boolean mayAsk(ReplicaId peer, long now) {
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known == null) {
             return false;
         }
@@ -248,7 +248,7 @@ public final class AntiEntropy {
      * @return whether the next deadline is earlier than before
      */
     public boolean missed(ReplicaId peer, long now) {
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known == null || known == source || (source != null && !isOccupied(source, now))) {
             return false;
         }
@@ -271,7 +271,7 @@ public final class AntiEntropy {
      * @return whether the next deadline is earlier than before
      */
     public boolean compareAfter(ReplicaId peer, long delay, long now) {
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known == null || source != null || now - known.askedAt < 2 * delay) {
             return false;
         }
@@ -287,7 +287,7 @@ public final class AntiEntropy {
      * @param now the time
      */
     public void compared(ReplicaId peer, long now) {
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known != null) {
             known.compared = now;
             known.answeringUntil = now;
@@ -308,7 +308,7 @@ public final class AntiEntropy {
      */
     public boolean answered(ReplicaId peer, long now) {
         compared(peer, now);
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known != null) {
             known.owes = false;
         }
@@ -316,7 +316,7 @@ public final class AntiEntropy {
             return false;
         }
         asked = null;
-        Peer next = peers.values().stream()
+        PeerTimes next = peers.values().stream()
                 .min(Comparator.comparingLong(other -> other.compared))
                 .orElseThrow();
         return next.compared == Long.MIN_VALUE && missed(next.id, now);
@@ -329,7 +329,7 @@ public final class AntiEntropy {
      * @param now the time
      */
     public void answering(ReplicaId peer, long now) {
-        Peer known = peers.get(peer);
+        PeerTimes known = peers.get(peer);
         if (known != null) {
             known.answeringUntil = now + pace.answer();
         }
@@ -347,7 +347,7 @@ public final class AntiEntropy {
      */
     public List<ReplicaId> due(long now) {
         List<ReplicaId> chosen = now < dueAt ? new ArrayList<>(1) : round(now);
-        Peer peer = source;
+        PeerTimes peer = source;
         if (peer != null && now >= sourceDueAt) {
             quietUntil = now + jittered(pace.interval() / AT_MOST);
             if (isOccupied(peer, now)) {
@@ -365,20 +365,20 @@ public final class AntiEntropy {
         return chosen;
     }
 
-    private boolean isOccupied(Peer peer, long now) {
+    private boolean isOccupied(PeerTimes peer, long now) {
         boolean isAsked = peer == asked && now < askedUntil;
         return isAsked || peer.answeringUntil > now || isBusy.test(peer.id);
     }
 
     /* The answer to its first digest may still be in transit. */
-    private boolean isFresh(Peer peer, long now) {
+    private boolean isFresh(PeerTimes peer, long now) {
         return now < peer.linkedAt + pace.interval() / AT_MOST;
     }
 
     private List<ReplicaId> round(long now) {
         interval = Math.min(2 * interval, pace.most());
         dueAt = now + jittered(interval);
-        List<Peer> idle = peers.values().stream()
+        List<PeerTimes> idle = peers.values().stream()
                 .filter(peer -> !isOccupied(peer, now) && !isFresh(peer, now))
                 .toList();
         List<ReplicaId> chosen = new ArrayList<>(3);
@@ -389,7 +389,7 @@ public final class AntiEntropy {
             choose(idle.get(random.nextInt(idle.size())), chosen, now);
         }
         isCompared = false;
-        Peer oldest = idle.stream()
+        PeerTimes oldest = idle.stream()
                 .min(Comparator.comparingLong(peer -> peer.compared))
                 .orElseThrow();
         if (!chosen.contains(oldest.id)) {
@@ -398,7 +398,7 @@ public final class AntiEntropy {
         return chosen;
     }
 
-    private static void choose(Peer peer, List<ReplicaId> chosen, long now) {
+    private static void choose(PeerTimes peer, List<ReplicaId> chosen, long now) {
         chosen.add(peer.id);
         peer.compared = now;
         peer.askedAt = now;

@@ -251,7 +251,7 @@ public final class Dissemination {
     private void found(long id, @Nullable ReplicaId from, long now) {
         ReplicaId needless = missing.found(id, from);
         if (needless != null) {
-            tree.mendedNeedlessly(needless, now);
+            tree.repairedNeedlessly(needless, now);
         }
     }
 
@@ -403,14 +403,14 @@ public final class Dissemination {
     public void tick(long now) {
         if (now >= haveAt) {
             haveAt = Long.MAX_VALUE;
-            peers.forEach(this::sayWhatThereIs);
+            peers.forEach(this::sendAnnouncements);
         }
         followUp(now);
         missing.due(now, (id, announcer) -> {
             Peer peer = peers.get(announcer);
             if (peer != null) {
                 grafts++;
-                tree.mend(peer, now);
+                tree.repair(peer, now);
                 say(announcer, new LinkMessage.Graft(id));
             }
         });
@@ -437,7 +437,7 @@ public final class Dissemination {
         }
     }
 
-    private void sayWhatThereIs(ReplicaId to, Peer peer) {
+    private void sendAnnouncements(ReplicaId to, Peer peer) {
         List<Long> haves = List.copyOf(peer.haves);
         for (int start = 0; start < haves.size(); start += LinkMessage.Have.LIMIT) {
             int end = Math.min(haves.size(), start + LinkMessage.Have.LIMIT);

@@ -185,7 +185,7 @@ final class Tree {
     // --- repair
 
     /** Notes that a peer is asked for a delta that did not arrive through the tree. */
-    void mend(Peer peer, long now) {
+    void repair(Peer peer, long now) {
         repairs = now < restlessUntil ? repairs + 1 : 1;
         restlessUntil = now + UNREST_NANOS;
         setLazy(peer, false);
@@ -206,7 +206,7 @@ final class Tree {
     }
 
     /** Prunes the link again if the delta arrived by another route after all. */
-    void mendedNeedlessly(ReplicaId id, long now) {
+    void repairedNeedlessly(ReplicaId id, long now) {
         Peer peer = peers.get(id);
         if (pruning && peer != null && !peer.lazy && !peer.isOfTree() && !isSecondWay(now)) {
             leave(id, peer);

@@ -45,7 +45,7 @@ final class Driver {
     private final PushFeed pushes;
     private final AuditSchedule audits = new AuditSchedule();
     private final SerialTasks notices = new SerialTasks();
-    private final Map<Link, ConnectionThreads> wires = new ConcurrentHashMap<>();
+    private final Map<Link, ConnectionThreads> connections = new ConcurrentHashMap<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     private final Lock lock = new ReentrantLock();
@@ -77,13 +77,13 @@ final class Driver {
     // --- start and end
 
     Transport.Endpoint start() throws IOException {
-        Transport.Endpoint door = setup.transport().bind(setup.config().listen());
-        endpoint = door;
-        PeerAddress told = setup.advertised() == null ? door.address() : setup.advertised();
+        Transport.Endpoint bound = setup.transport().bind(setup.config().listen());
+        endpoint = bound;
+        PeerAddress told = setup.advertised() == null ? bound.address() : setup.advertised();
         step((engine, now) -> engine.members().listensAt(told));
-        spawn(() -> accept(door));
+        spawn(() -> accept(bound));
         spawn(this::keepTime);
-        return door;
+        return bound;
     }
 
     /**
@@ -108,7 +108,7 @@ final class Driver {
         step(forGood ? Engine::leaveForGood : Engine::leave);
         closeEndpoint();
         awaitConnections(setup.config().timers().close());
-        List.copyOf(wires.values()).forEach(ConnectionThreads::close);
+        List.copyOf(connections.values()).forEach(ConnectionThreads::close);
         step((engine, now) -> {
             stopped = true;
             timerMoved.signalAll();
@@ -133,14 +133,14 @@ final class Driver {
     }
 
     private void closeEndpoint() {
-        Transport.Endpoint door = endpoint;
-        if (door == null) {
+        Transport.Endpoint bound = endpoint;
+        if (bound == null) {
             return;
         }
         try {
-            door.close();
+            bound.close();
         } catch (IOException e) {
-            log.defect("closing " + door.address(), e);
+            log.defect("closing " + bound.address(), e);
         }
     }
 
@@ -179,15 +179,15 @@ final class Driver {
 
     // --- threads
 
-    private void accept(Transport.Endpoint door) {
+    private void accept(Transport.Endpoint bound) {
         while (!leaving) {
             try {
-                connected(door.accept(), null);
+                connected(bound.accept(), null);
             } catch (IOException | RuntimeException e) {
                 if (!leaving) {
                     // Possibly out of file handles: existing connections continue, and handles become free when some of
                     // them close.
-                    log.defect("accepting connections on " + door.address(), e);
+                    log.defect("accepting connections on " + bound.address(), e);
                     awaitUntil(PAUSE, () -> leaving);
                 }
             }
@@ -217,39 +217,39 @@ final class Driver {
             step((engine, now) -> engine.dialFailed(seed, now));
             return;
         }
-        ConnectionThreads wire = connected(connection, seed);
-        if (wire != null) {
-            wire.read();
+        ConnectionThreads linkThreads = connected(connection, seed);
+        if (linkThreads != null) {
+            linkThreads.read();
         }
     }
 
     /* A dialing thread becomes the reader, an accepted connection gets a new one. The reader starts the writer. */
     private @Nullable ConnectionThreads connected(Transport.Connection connection, @Nullable PeerAddress seed) {
         pushes.start();
-        ConnectionThreads wire = stepFor((engine, now) -> {
+        ConnectionThreads linkThreads = stepFor((engine, now) -> {
             Link link = seed == null ? engine.accepted(connection.remote(), now) : engine.dialed(seed, now);
             if (link == null) {
                 return null;
             }
             ConnectionThreads added = new ConnectionThreads(this, connection, link);
-            wires.put(link, added);
+            connections.put(link, added);
             return added;
         });
-        if (wire == null) {
+        if (linkThreads == null) {
             close(connection);
             return null;
         }
-        return seed != null || start(wire, wire::read) ? wire : null;
+        return seed != null || start(linkThreads, linkThreads::read) ? linkThreads : null;
     }
 
     /** Starts a thread for a connection. If that fails, closes the connection and returns false; the node continues. */
-    boolean start(ConnectionThreads wire, Runnable task) {
+    boolean start(ConnectionThreads linkThreads, Runnable task) {
         try {
             spawn(task);
             return true;
         } catch (RuntimeException | OutOfMemoryError e) {
             log.defect("starting a thread for a connection", e);
-            wire.end();
+            linkThreads.end();
             return false;
         }
     }
@@ -361,7 +361,7 @@ final class Driver {
 
     /** Removes a link whose connection is closed. */
     void ended(Link link) {
-        wires.remove(link);
+        connections.remove(link);
         step((engine, now) -> {
             engine.closed(link, now);
             changed.signalAll();
@@ -398,9 +398,9 @@ final class Driver {
     }
 
     private void with(Link link, Consumer<ConnectionThreads> use) {
-        ConnectionThreads wire = wires.get(link);
-        if (wire != null) {
-            use.accept(wire);
+        ConnectionThreads linkThreads = connections.get(link);
+        if (linkThreads != null) {
+            use.accept(linkThreads);
         }
     }
 

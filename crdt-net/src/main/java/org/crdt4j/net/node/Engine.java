@@ -235,7 +235,7 @@ final class Engine {
         peers.linked(link, peer, replaced != null, now);
         if (replaced != null) {
             count(RejectReason.DUPLICATE_LINK, replaced.remote);
-            lastWord(replaced, RejectReason.DUPLICATE_LINK, now);
+            sendRejectAndEnd(replaced, RejectReason.DUPLICATE_LINK, now);
         }
         outputs.wake(link);
     }
@@ -353,7 +353,7 @@ final class Engine {
                 peers.quarantine().add(link.peer.replica(), now);
             }
             count(reason, link.remote);
-            lastWord(link, reason, now);
+            sendRejectAndEnd(link, reason, now);
         }
     }
 
@@ -382,7 +382,7 @@ final class Engine {
         return link.phase == Link.Phase.GREETING || link.phase == Link.Phase.OPEN;
     }
 
-    private void lastWord(Link link, RejectReason reason, long now) {
+    private void sendRejectAndEnd(Link link, RejectReason reason, long now) {
         detach(link, now);
         link.control.add(new LinkMessage.Reject(reason));
         link.phase = Link.Phase.ENDING;

@@ -357,7 +357,7 @@ public final class DurableStorage implements Storage {
         }
     }
 
-    /** A snapshot that has no name yet: whoever opens the directory deletes it. */
+    /** A snapshot that has no name yet: it is deleted when the directory is opened. */
     private final class Unnamed implements SnapshotWriter {
 
         private final SnapshotFile file;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads a journal, up to its end or up to where it stops making sense. */
 final class JournalScan {
 
-    /* Where no record can be read and no zeros follow, the tail was being written, or something was damaged later. A record beyond tells which: if
-     * the file had been forced further than the place when that one was written, then what stood at the place was whole once. That is damage, and
-     * the journal is refused. Else nobody had been told of the tail yet. Only the very last records that were forced cannot be told from a tail
-     * that was not; so whoever gives a tail up must reckon with having told others of it. */
+    /* If a record is unreadable and not followed by zeros, it was being written or was damaged later. A later record tells which: if the file
+     * had been forced beyond the unreadable one by then, that one was once complete, and the journal is refused as damaged. Otherwise the tail
+     * had not been sent to any peer. Only the last forced records cannot be told from an unforced tail, so a caller that drops a tail must
+     * assume that peers have received it. */
 
     private static final int WINDOW_BYTES = 1 << 18;
 

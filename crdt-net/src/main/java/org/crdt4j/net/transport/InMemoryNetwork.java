@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  */
 public final class InMemoryNetwork {
     private final Lock lock = new ReentrantLock();
-    private final Map<PeerAddress, InMemoryEndpoint> doors = new HashMap<>();
+    private final Map<PeerAddress, InMemoryEndpoint> endpoints = new HashMap<>();
     private final RandomGenerator random;
     private int lastPort;
     private double loss;
@@ -66,12 +66,12 @@ public final class InMemoryNetwork {
         lock.lock();
         try {
             PeerAddress address = wanted.port() == 0 ? new PeerAddress(wanted.host(), ++lastPort) : wanted;
-            if (doors.containsKey(address)) {
+            if (endpoints.containsKey(address)) {
                 throw new BindException("cannot listen on " + address + ": the address is in use");
             }
-            InMemoryEndpoint door = new InMemoryEndpoint(this, address);
-            doors.put(address, door);
-            return door;
+            InMemoryEndpoint endpoint = new InMemoryEndpoint(this, address);
+            endpoints.put(address, endpoint);
+            return endpoint;
         } finally {
             lock.unlock();
         }
@@ -80,13 +80,13 @@ public final class InMemoryNetwork {
     Transport.Connection connect(PeerAddress address) throws IOException {
         lock.lock();
         try {
-            InMemoryEndpoint door = doors.get(address);
-            if (door == null) {
+            InMemoryEndpoint endpoint = endpoints.get(address);
+            if (endpoint == null) {
                 throw new ConnectException("no node listens on " + address);
             }
             Pipe there = new Pipe();
             Pipe back = new Pipe();
-            door.arrive(new InMemoryConnection(this, new PeerAddress("dialer", ++lastPort), there, back));
+            endpoint.arrive(new InMemoryConnection(this, new PeerAddress("dialer", ++lastPort), there, back));
             return new InMemoryConnection(this, address, back, there);
         } finally {
             lock.unlock();
@@ -102,10 +102,10 @@ public final class InMemoryNetwork {
         }
     }
 
-    private void close(InMemoryEndpoint door) {
+    private void close(InMemoryEndpoint endpoint) {
         lock.lock();
         try {
-            doors.remove(door.address, door);
+            endpoints.remove(endpoint.address, endpoint);
         } finally {
             lock.unlock();
         }
@@ -124,10 +124,10 @@ public final class InMemoryNetwork {
             this.address = address;
         }
 
-        void arrive(InMemoryConnection line) {
+        void arrive(InMemoryConnection connection) {
             lock.lock();
             try {
-                waiting.add(line);
+                waiting.add(connection);
                 arrival.signal();
             } finally {
                 lock.unlock();

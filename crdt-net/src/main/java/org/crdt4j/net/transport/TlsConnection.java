@@ -36,24 +36,24 @@ final class TlsConnection implements Transport.Connection {
 
     private final SSLContext context;
     private final LongSupplier clock;
-    private final TcpTransport.TcpConnection line;
+    private final TcpTransport.TcpConnection tcp;
     private final boolean dialed;
     private volatile @Nullable SSLSocket tls;
 
     /** The session of the accepting side, kept because a socket no longer has one after a failed handshake. */
     private volatile @Nullable SSLSession begun;
 
-    TlsConnection(SSLContext context, LongSupplier clock, TcpTransport.TcpConnection line, boolean dialed) {
+    TlsConnection(SSLContext context, LongSupplier clock, TcpTransport.TcpConnection tcp, boolean dialed) {
         this.context = context;
         this.clock = clock;
-        this.line = line;
+        this.tcp = tcp;
         this.dialed = dialed;
     }
 
     @Override
     public Credentials authenticate(byte[] introduction) throws IOException {
         try {
-            SSLSocket socket = layer(line.socket());
+            SSLSocket socket = layer(tcp.socket());
             long begin = clock.getAsLong();
             socket.startHandshake();
             SSLSession session = socket.getSession();
@@ -63,10 +63,10 @@ final class TlsConnection implements Transport.Connection {
             tls = socket;
             return credentials;
         } catch (SSLException e) {
-            line.finish();
+            tcp.finish();
             throw TlsRefusal.of(e, begun);
         } catch (GeneralSecurityException e) {
-            line.finish();
+            tcp.finish();
             throw AuthenticationException.here(RejectReason.BAD_CERTIFICATE, e.getMessage(), e);
         }
     }
@@ -78,10 +78,10 @@ final class TlsConnection implements Transport.Connection {
         session.invalidate();
         if (dialed) {
             // Another connection has received a ticket in the meantime. The next attempt starts with a full handshake.
-            line.close();
+            tcp.close();
             throw new IOException("the TLS session was resumed");
         }
-        line.finish();
+        tcp.finish();
         throw AuthenticationException.here(
                 RejectReason.BAD_CERTIFICATE,
                 "the other side resumed a TLS session instead of presenting its certificate",
@@ -97,8 +97,8 @@ final class TlsConnection implements Transport.Connection {
                         ? context.getSocketFactory()
                                 .createSocket(
                                         socket,
-                                        line.remote().hostName(),
-                                        line.remote().port(),
+                                        tcp.remote().hostName(),
+                                        tcp.remote().port(),
                                         false)
                         : context.getSocketFactory().createSocket(socket, null, false));
         layered.setUseClientMode(dialed);
@@ -119,8 +119,8 @@ final class TlsConnection implements Transport.Connection {
         for (byte[] id : Collections.list(remembered.getIds())) {
             SSLSession session = remembered.getSession(id);
             if (session != null
-                    && line.remote().hostName().equalsIgnoreCase(session.getPeerHost())
-                    && line.remote().port() == session.getPeerPort()) {
+                    && tcp.remote().hostName().equalsIgnoreCase(session.getPeerHost())
+                    && tcp.remote().port() == session.getPeerPort()) {
                 session.invalidate();
             }
         }
@@ -165,7 +165,7 @@ final class TlsConnection implements Transport.Connection {
 
     @Override
     public PeerAddress remote() {
-        return line.remote();
+        return tcp.remote();
     }
 
     @Override
@@ -174,7 +174,7 @@ final class TlsConnection implements Transport.Connection {
         if (open == null) {
             // The alert has been sent. The caller discards what still arrives, because a reset could overtake the
             // alert.
-            return line.read(buffer);
+            return tcp.read(buffer);
         }
         try {
             return open.getInputStream().read(buffer);
@@ -195,7 +195,7 @@ final class TlsConnection implements Transport.Connection {
 
     @Override
     public void close() throws IOException {
-        line.close();
+        tcp.close();
     }
 
     private SSLSocket open() throws IOException {

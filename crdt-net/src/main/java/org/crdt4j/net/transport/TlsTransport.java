@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 public final class TlsTransport implements Transport {
     private final SSLContext context;
     private final LongSupplier clock;
-    private final TcpTransport wires = TcpTransport.insecure();
+    private final TcpTransport tcp = TcpTransport.insecure();
 
     /**
      * Creates a transport with the keys and the trusted authorities of a context.
@@ -41,38 +41,38 @@ public final class TlsTransport implements Transport {
 
     @Override
     public Endpoint bind(PeerAddress address) throws IOException {
-        return new TlsEndpoint(this, wires.listen(address));
+        return new TlsEndpoint(this, tcp.listen(address));
     }
 
     @Override
     public Connection connect(PeerAddress address, Duration timeout) throws IOException {
-        return new TlsConnection(context, clock, wires.dial(address, timeout), true);
+        return new TlsConnection(context, clock, tcp.dial(address, timeout), true);
     }
 
     @Override
     public List<PeerAddress> lookUp(PeerAddress address) throws IOException {
-        return wires.lookUp(address);
+        return tcp.lookUp(address);
     }
 
     /** Does nothing, because TLS protects connections to any address. */
     @Override
     public void check(PeerAddress address) {}
 
-    private record TlsEndpoint(TlsTransport transport, TcpTransport.TcpEndpoint wires) implements Endpoint {
+    private record TlsEndpoint(TlsTransport transport, TcpTransport.TcpEndpoint tcp) implements Endpoint {
 
         @Override
         public PeerAddress address() {
-            return wires.address();
+            return tcp.address();
         }
 
         @Override
         public Connection accept() throws IOException {
-            return new TlsConnection(transport.context, transport.clock, wires.accept(), false);
+            return new TlsConnection(transport.context, transport.clock, tcp.accept(), false);
         }
 
         @Override
         public void close() throws IOException {
-            wires.close();
+            tcp.close();
         }
     }
 }

@@ -90,7 +90,7 @@ final class TreeTest extends ThreePeers {
         assertEquals(List.of(B), got(DELTA));
     }
 
-    private void mend(int repairs) {
+    private void repair(int repairs) {
         for (byte lost = 50; lost < 50 + repairs; lost++) {
             byte[] delta = {lost};
             now += Dissemination.HAVE_NANOS;
@@ -107,9 +107,9 @@ final class TreeTest extends ThreePeers {
         dissemination.prune(true);
         dissemination.join(B, 0);
         dissemination.pruned(A, 0);
-        mend(2);
+        repair(2);
         assertTrue(said().contains("1 Prune[]"), "one repair may be due to a slow link");
-        mend(3);
+        repair(3);
         said();
         copies(20, A);
         assertEquals(List.of(), said(), "it stays though it brings nothing new at the moment");
