@@ -70,7 +70,7 @@ final class BufferInvariants<O> {
             boolean isStuck = origins.at(origin.dependencyIndex()) != awaited
                     || awaited.delivered >= origin.dependencyCounter()
                     || !awaited.isAwaitedBy(origin);
-            require(!isStuck, origin.id + " waits in vain for " + awaited.id);
+            require(!isStuck, origin.id + " would wait forever for " + awaited.id);
         }
     }
 
