@@ -44,11 +44,25 @@ public final class CausalContext implements DotCover {
      * @return the context
      */
     public static CausalContext of(ReplicaId origin, long counter) {
+        return ofInterval(origin, counter, counter);
+    }
+
+    /**
+     * Returns the context of consecutive dots of one replica.
+     *
+     * @param origin the replica
+     * @param low the first counter, at least 1
+     * @param high the last counter, at least {@code low}
+     * @return the context
+     */
+    public static CausalContext ofInterval(ReplicaId origin, long low, long high) {
         Objects.requireNonNull(origin, "origin");
-        if (counter < 1) {
-            throw new IllegalArgumentException("a dot's counter starts at 1: " + counter);
+        if (low < 1 || high < low) {
+            throw new IllegalArgumentException(
+                    low < 1 ? "a dot's counter starts at 1: " + low : "no interval: " + low + ".." + high);
         }
-        return new CausalContext(new ReplicaId[] {origin}, new long[][] {{counter, counter}});
+        long[] bounds = {low, high};
+        return new CausalContext(new ReplicaId[] {origin}, new long[][] {bounds});
     }
 
     /**
@@ -62,13 +76,15 @@ public final class CausalContext implements DotCover {
      */
     public static CausalContext of(ReplicaId origin, long counter, ReplicaId otherOrigin, long otherCounter) {
         int order = origin.compareTo(otherOrigin);
-        if (counter < 1 || otherCounter < 1 || order > 0 || (order == 0 && counter >= otherCounter)) {
+        if (counter < 1 || otherCounter < 1 || (order == 0 && counter >= otherCounter)) {
             return of(new Dot(origin, counter), new Dot(otherOrigin, otherCounter));
         }
-        if (order < 0) {
-            return new CausalContext(
-                    new ReplicaId[] {origin, otherOrigin},
-                    new long[][] {{counter, counter}, {otherCounter, otherCounter}});
+        if (order != 0) {
+            long[] one = {counter, counter};
+            long[] other = {otherCounter, otherCounter};
+            return order < 0
+                    ? new CausalContext(new ReplicaId[] {origin, otherOrigin}, new long[][] {one, other})
+                    : new CausalContext(new ReplicaId[] {otherOrigin, origin}, new long[][] {other, one});
         }
         long[] ofBoth = counter + 1 == otherCounter
                 ? new long[] {counter, otherCounter}
@@ -125,6 +141,13 @@ public final class CausalContext implements DotCover {
      * @return the dots of both
      */
     public static CausalContext superseding(DotStore<?> observed, Dot dot) {
+        if (observed instanceof DotSet.One one) {
+            return of(one.origin(), one.counter(), dot.replica(), dot.counter());
+        }
+        if (observed instanceof DotFun<?> values && values.size() == 1) {
+            Dot only = values.dot(0);
+            return of(only.replica(), only.counter(), dot.replica(), dot.counter());
+        }
         MutableCausalContext context = new MutableCausalContext();
         observed.forEachDot(context::add);
         context.add(dot.replica(), dot.counter());
@@ -187,15 +210,8 @@ public final class CausalContext implements DotCover {
         if (isEmpty()) {
             return other;
         }
-        if (isOneDot() && other.isOneDot() && !equals(other)) { // a write and the one that it replaces
-            return of(origins[0], numbers[0][0], other.origins[0], other.numbers[0][0]);
-        }
         MutableCausalContext joined = new MutableCausalContext(this);
         return joined.addAll(other) ? joined.snapshot() : this;
-    }
-
-    private boolean isOneDot() {
-        return origins.length == 1 && numbers[0].length == 2 && numbers[0][0] == numbers[0][1];
     }
 
     /**
@@ -278,14 +294,23 @@ public final class CausalContext implements DotCover {
     }
 
     /**
-     * Counts the runs of consecutive dots of a replica.
+     * Returns a replica that has a dot here.
      *
-     * @param origin the replica
-     * @return how many of its intervals {@link #forEachInterval} visits
+     * @param index its position in {@link #origins}
+     * @return the replica
      */
-    public int intervalCount(ReplicaId origin) {
-        int index = BinarySearch.indexOf(origins, origins.length, origin);
-        return index < 0 ? 0 : numbers[index].length / 2;
+    public ReplicaId origin(int index) {
+        return origins[index];
+    }
+
+    /**
+     * Returns the runs of consecutive dots of a replica.
+     *
+     * @param index its position in {@link #origins}
+     * @return a new array with the first and the last counter of each run, ascending
+     */
+    public long[] intervals(int index) {
+        return numbers[index].clone();
     }
 
     /**
@@ -378,15 +403,27 @@ public final class CausalContext implements DotCover {
     /** Builds a context from intervals in ascending order, each in O(1). */
     public static final class Builder {
 
-        /* Most contexts belong to a small delta with one replica and one interval; then every array has exactly the right length. */
-        private ReplicaId[] newOrigins = new ReplicaId[1];
-        private long[][] newNumbers = new long[1][];
+        /* Most contexts belong to a small delta with one interval for each replica; then every array has exactly the right length. */
+        private ReplicaId[] newOrigins;
+        private long[][] newNumbers;
         private int last = -1;
         private long[] present = Intervals.EMPTY;
         private int size;
 
         /** Creates an empty builder. */
-        public Builder() {}
+        public Builder() {
+            this(1);
+        }
+
+        /**
+         * Creates an empty builder with room for some replicas.
+         *
+         * @param origins the expected number of replicas
+         */
+        public Builder(int origins) {
+            newOrigins = new ReplicaId[Math.max(1, origins)];
+            newNumbers = new long[newOrigins.length][];
+        }
 
         /**
          * Adds an interval.
@@ -408,7 +445,7 @@ public final class CausalContext implements DotCover {
                 begin(origin);
             }
             if (size == present.length) {
-                present = Arrays.copyOf(present, Math.max(2, 2 * size));
+                present = size == 0 ? new long[2] : Arrays.copyOf(present, 2 * size);
             }
             present[size++] = low;
             present[size++] = high;

@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class OneDotMap<K, S extends DotStore<S>> extends OneKeyMap<K, S> implements SmallCover
         permits OneAdd, OneWrite {
 
+    private final K key;
     private final ReplicaId origin;
     private final long counter;
 
     /* Callers check the arguments, and compute them before they create the object. With a branch between the allocation and these
      * assignments, the compiler has to add a barrier of the garbage collector to each of them. */
     OneDotMap(K key, ReplicaId origin, long counter) {
-        super(key);
+        this.key = key;
         this.origin = origin;
         this.counter = counter;
     }
@@ -29,6 +30,11 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends OneKeyMap<K, S
         if (counter < 1) {
             throw new IllegalArgumentException("a dot's counter starts at 1: " + counter);
         }
+    }
+
+    @Override
+    final K key() {
+        return key;
     }
 
     final ReplicaId origin() {
@@ -52,6 +58,11 @@ abstract sealed class OneDotMap<K, S extends DotStore<S>> extends OneKeyMap<K, S
     @Override
     public final SmallCover smallCover() {
         return this;
+    }
+
+    @Override
+    public final @Nullable Dot onlyDot() {
+        return replacesDot() ? null : new Dot(origin, counter);
     }
 
     @Override

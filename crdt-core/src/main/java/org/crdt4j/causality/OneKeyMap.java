@@ -7,27 +7,19 @@ import org.jspecify.annotations.Nullable;
 /** The partial map of a delta that touches one key. */
 abstract sealed class OneKeyMap<K, S extends DotStore<S>> extends DotMap<K, S> permits OneKeyMap.OfStore, OneDotMap {
 
-    private final K key;
-
-    OneKeyMap(K key) {
-        this.key = key;
-    }
-
     /** Returns the store of the key. */
     abstract S store();
 
-    final K key() {
-        return key;
-    }
+    abstract K key();
 
     @Override
     final int find(Object other) {
-        return key.equals(other) ? 0 : -1;
+        return key().equals(other) ? 0 : -1;
     }
 
     @Override
     public final K key(int row) {
-        return key;
+        return key();
     }
 
     @Override
@@ -52,7 +44,7 @@ abstract sealed class OneKeyMap<K, S extends DotStore<S>> extends DotMap<K, S> p
 
     @Override
     final DotTable<K, S> table(@Nullable Owner editor) {
-        return DotTable.ofOne(key, store(), editor);
+        return DotTable.ofOne(key(), store(), editor);
     }
 
     @Override
@@ -73,11 +65,17 @@ abstract sealed class OneKeyMap<K, S extends DotStore<S>> extends DotMap<K, S> p
     /** A key with any store. */
     static final class OfStore<K, S extends DotStore<S>> extends OneKeyMap<K, S> {
 
+        private final K key;
         private final S store;
 
         OfStore(K key, S store) {
-            super(Objects.requireNonNull(key, "key"));
+            this.key = Objects.requireNonNull(key, "key");
             this.store = Objects.requireNonNull(store, "store");
+        }
+
+        @Override
+        K key() {
+            return key;
         }
 
         @Override

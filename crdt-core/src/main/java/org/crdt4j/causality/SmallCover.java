@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.jspecify.annotations.Nullable;
+
 /** The few dots that a small delta changes, without a separate context object. */
 public interface SmallCover extends DotCover {
 
@@ -18,4 +20,13 @@ public interface SmallCover extends DotCover {
      * @return whether any of them was new to it
      */
     boolean addTo(MutableCausalContext seen);
+
+    /**
+     * Returns the only dot, if the cover has exactly one and the store has it too. An optional shortcut.
+     *
+     * @return the dot, or null
+     */
+    default @Nullable Dot onlyDot() {
+        return null;
+    }
 }

@@ -11,6 +11,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.SmallCover;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,6 +132,13 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
     DotCover seen() {
         CausalContext known = context;
         return known == null ? DotCover.ofDelta(store()) : known;
+    }
+
+    /** Returns the dot of a delta that adds one and removes none, if its context has not been created; otherwise null. */
+    @Nullable
+    Dot onlyDot() {
+        SmallCover small = context == null ? store().smallCover() : null;
+        return small == null ? null : small.onlyDot();
     }
 
     /** Adds the context to another one and returns whether that grew. */

@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 
 /**
@@ -16,35 +17,17 @@ final class ContextFormat implements WireFormat<CausalContext> {
     @Override
     public void write(CausalContext context, WireOutput out) {
         out.writeSize(context.originCount());
-        if (!context.isEmpty()) {
-            context.forEachInterval(new Writer(context, out));
-        }
-    }
-
-    /* Two intervals never touch, so the next one starts at least 2 after the end of the previous one, and the first at 1 or later. */
-    private static final class Writer implements CausalContext.IntervalConsumer {
-        private final CausalContext context;
-        private final WireOutput out;
-        private int left;
-        private long least;
-
-        Writer(CausalContext context, WireOutput out) {
-            this.context = context;
-            this.out = out;
-        }
-
-        @Override
-        public void accept(ReplicaId origin, long low, long high) {
-            if (left == 0) {
-                left = context.intervalCount(origin);
-                least = 1;
-                out.writeReplica(origin);
-                out.writeSize(left);
+        for (int index = 0; index < context.originCount(); index++) {
+            long[] bounds = context.intervals(index);
+            out.writeReplica(context.origin(index));
+            out.writeSize(bounds.length / 2);
+            /* Two intervals never touch, so the next one starts at least 2 after the end of the previous one, and the first at 1 or later. */
+            long least = 1;
+            for (int at = 0; at < bounds.length; at += 2) {
+                out.writeCount(bounds[at] - least);
+                out.writeCount(bounds[at + 1] - bounds[at]);
+                least = bounds[at + 1] + 2;
             }
-            out.writeCount(low - least);
-            out.writeCount(high - low);
-            least = high + 2;
-            left--;
         }
     }
 
@@ -54,34 +37,53 @@ final class ContextFormat implements WireFormat<CausalContext> {
         if (size == 0) {
             return CausalContext.empty();
         }
-        CausalContext.Builder context = new CausalContext.Builder();
-        ReplicaId before = null;
-        for (int origins = size; origins > 0; origins--) {
-            ReplicaId origin = in.readReplica();
-            if (before != null && before.compareTo(origin) >= 0) {
+        ReplicaId origin = in.readReplica();
+        int intervals = in.readSize();
+        if (size == 1 && intervals == 1) {
+            long low = readBound(1, in);
+            return CausalContext.ofInterval(origin, low, readBound(low, in));
+        }
+        CausalContext.Builder context = new CausalContext.Builder(size);
+        readIntervals(origin, intervals, in, context);
+        for (int left = size - 1; left > 0; left--) {
+            ReplicaId next = in.readReplica();
+            if (origin.compareTo(next) >= 0) {
                 throw WireInput.corrupt("replicas of a context that are not ascending");
             }
-            before = origin;
-            readIntervals(origin, in, context);
+            origin = next;
+            readIntervals(origin, in.readSize(), in, context);
         }
         return context.build();
     }
 
-    private static void readIntervals(ReplicaId origin, WireInput in, CausalContext.Builder context) {
-        int intervals = in.readSize();
+    private static void readIntervals(ReplicaId origin, int intervals, WireInput in, CausalContext.Builder context) {
         if (intervals == 0) {
             throw WireInput.corrupt("a replica of a context without a dot");
         }
         long least = 1;
         for (int left = intervals; left > 0; left--) {
-            long low = least + in.readCount();
-            long high = low + in.readCount();
-            /* least is negative after an interval that ends at Long.MAX_VALUE or one below */
-            if (least < 1 || low < least || high < low) {
-                throw WireInput.corrupt("an interval of event numbers overflows");
-            }
+            long low = readBound(least, in);
+            long high = readBound(low, in);
             context.add(origin, low, high);
             least = high + 2;
         }
+    }
+
+    private static long readBound(long least, WireInput in) {
+        long bound = least + in.readCount();
+        /* least is negative after an interval that ends at Long.MAX_VALUE or one below */
+        if (least < 1 || bound < least) {
+            throw WireInput.corrupt("an interval of event numbers overflows");
+        }
+        return bound;
+    }
+
+    /** Writes the context that consists of one dot. */
+    static void writeOne(Dot dot, WireOutput out) {
+        out.writeSize(1);
+        out.writeReplica(dot.replica());
+        out.writeSize(1);
+        out.writeCount(dot.counter() - 1);
+        out.writeCount(0);
     }
 }

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.causality.VersionVector;
@@ -103,12 +103,10 @@ public final class LastWriterWins {
     public static <V> Causal<DotFun<Stamped<V>>> delta(
             @Nullable DotFun<Stamped<V>> before, DotFun<Stamped<V>> after, Dot dot) {
         Dot remaining = after.dot(0);
-        MutableCausalContext context = new MutableCausalContext();
-        context.add(dot.replica(), dot.counter());
-        if (before != null) {
-            before.keepingDots(old -> !old.equals(remaining)).forEachDot(context::add);
-        }
-        return new Causal<>(remaining.equals(dot) ? after : DotFun.empty(), context.snapshot());
+        boolean wins = remaining.equals(dot);
+        DotFun<Stamped<V>> seen = before == null ? DotFun.empty() : before;
+        DotFun<Stamped<V>> replaced = wins ? seen : seen.keepingDots(old -> !old.equals(remaining));
+        return new Causal<>(wins ? after : DotFun.empty(), CausalContext.superseding(replaced, dot));
     }
 
     /**

@@ -279,21 +279,7 @@ public interface WireFormat<T> {
      * @return the format
      */
     static <S extends DotStore<S>> WireFormat<Causal<S>> causal(WireFormat<S> store) {
-        return new WireFormat<>() {
-            @Override
-            public void write(Causal<S> value, WireOutput out) {
-                context().write(value.context(), out);
-                store.write(value.store(), out);
-            }
-
-            @Override
-            public Causal<S> read(WireInput in) {
-                CausalContext context = context().read(in);
-                S content = store.read(in);
-                content.forEachDot(new CoveredDotsCheck(context));
-                return new Causal<>(content, context);
-            }
-        };
+        return new CausalFormat<>(store);
     }
 
     /**
@@ -341,7 +327,8 @@ public interface WireFormat<T> {
             public void write(DotFun<V> store, WireOutput out) {
                 out.writeSize(store.size());
                 for (int index = 0; index < store.size(); index++) {
-                    out.writeDot(store.dot(index).replica(), store.dot(index).counter());
+                    Dot dot = store.dot(index);
+                    out.writeDot(dot.replica(), dot.counter());
                     value.write(store.value(index), out);
                 }
             }

@@ -237,11 +237,7 @@ final class Elements {
             put(removedElsewhere.covers(span.origin(), low) ? part.asRemoved() : part);
             low = high + 1;
         }
-        removedElsewhere = removedElsewhere.minus(interval(span.origin(), span.first(), span.last()));
-    }
-
-    static CausalContext interval(ReplicaId origin, long low, long high) {
-        return new CausalContext.Builder().add(origin, low, high).build();
+        removedElsewhere = removedElsewhere.minus(CausalContext.ofInterval(span.origin(), span.first(), span.last()));
     }
 
     /* Marks elements as removed, including those that have not arrived, but not forgotten ones. Returns whether any was visible. */
@@ -259,7 +255,7 @@ final class Elements {
             } else {
                 high = seen.alikeUntil(origin, low, gapUntil(origin, low, last));
                 if (!seen.covers(origin, low)) {
-                    removedElsewhere = removedElsewhere.join(interval(origin, low, high));
+                    removedElsewhere = removedElsewhere.join(CausalContext.ofInterval(origin, low, high));
                 }
             }
             if (high == Long.MAX_VALUE) {

@@ -13,6 +13,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the change reports
  */
 public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, C> permits Text, Sequence {
-
-    private static final long MIX = 0x9E3779B97F4A7C15L;
 
     OrderedCrdt(ReplicaContext replicaContext, SequenceStore store) {
         super(replicaContext, store);
@@ -230,8 +229,10 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     private static long link(@Nullable Run last, long next) {
         long before = last == null
                 ? 0
-                : last.last() * MIX + last.origin().id() + last.origin().incarnation();
-        return (before * MIX + next) * MIX;
+                : last.last() * SplitMix.GOLDEN
+                        + last.origin().id()
+                        + last.origin().incarnation();
+        return (before * SplitMix.GOLDEN + next) * SplitMix.GOLDEN;
     }
 
     @Override

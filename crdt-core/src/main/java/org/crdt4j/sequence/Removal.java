@@ -18,7 +18,7 @@ import org.crdt4j.causality.SmallCover;
 record Removal(ReplicaId replica, long event, ReplicaId origin, long first, long last) implements SmallCover {
 
     CausalContext names() {
-        return Elements.interval(origin, first, last);
+        return CausalContext.ofInterval(origin, first, last);
     }
 
     @Override

@@ -221,7 +221,7 @@ public sealed interface SequenceOperation {
             boolean isLeft = side == Side.BEFORE || (side == Side.BEFORE_OWN && isOwn);
             long first = insertedBefore + 1;
             Span span = new Span(author, first, count, isLeft ? after : before, isLeft, units);
-            CausalContext names = Elements.interval(author, first, first + count - 1);
+            CausalContext names = CausalContext.ofInterval(author, first, first + count - 1);
             return new Causal<>(SequenceStore.of(content, span), names.join(CausalContext.of(dot)));
         }
     }

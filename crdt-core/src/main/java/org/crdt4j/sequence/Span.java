@@ -101,7 +101,7 @@ record Span(
 
     @Override
     public CausalContext context() {
-        return Elements.interval(origin, first, last());
+        return CausalContext.ofInterval(origin, first, last());
     }
 
     @Override

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -106,11 +108,12 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         replicaContext().admit(element);
         Owner editor = owner();
         DotMap<E, DotSet> changed = store().ownedBy(editor);
-        DotMap<E, DotSet> delta = DotMap.touching(
-                element, replicaContext().replica(), replicaContext().nextEvent());
+        ReplicaId replica = replicaContext().replica();
+        long event = replicaContext().nextEvent();
+        DotMap<E, DotSet> delta = DotMap.touching(element, replica, event);
         DotSet before = changed.replace(delta, editor);
         if (before != null) {
-            return commit(changed, delta, CausalContext.of(before).join(CausalContext.ofDelta(delta)));
+            return commit(changed, delta, CausalContext.superseding(before, new Dot(replica, event)));
         }
         Causal<DotMap<E, DotSet>> committed = commit(changed, delta);
         if (isObserved()) {

@@ -110,6 +110,26 @@ class CausalContextTest {
     }
 
     @Test
+    void superseding_hasBothDotsInAnyOrder() {
+        List<Dot> dots = List.of(new Dot(A, 1), new Dot(A, 2), new Dot(A, 4), new Dot(B, 1), new Dot(B, 3));
+        for (Dot old : dots) {
+            for (Dot dot : dots) {
+                CausalContext both = CausalContext.of(old, dot);
+
+                assertEquals(both, CausalContext.superseding(DotSet.of(old), dot));
+                assertEquals(both, CausalContext.superseding(DotFun.of(old, "value"), dot));
+            }
+        }
+    }
+
+    @Test
+    void interval_hasItsDotsOrIsRefused() {
+        assertEquals(CausalContext.of(new Dot(A, 2), new Dot(A, 3)), CausalContext.ofInterval(A, 2, 3));
+        assertThrows(IllegalArgumentException.class, () -> CausalContext.ofInterval(A, 0, 3));
+        assertThrows(IllegalArgumentException.class, () -> CausalContext.ofInterval(A, 3, 2));
+    }
+
+    @Test
     void text_showsIntervals() {
         CausalContext context = CausalContext.of(new Dot(B, 2), new Dot(A, 3), new Dot(A, 1), new Dot(A, 2));
         assertEquals("{3:1..3, 7:2}", context.toString());

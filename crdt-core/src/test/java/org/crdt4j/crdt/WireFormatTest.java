@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -61,6 +62,28 @@ class WireFormatTest {
         assertComesBack(WireFormat.versionVector(), VersionVector.of(A, 3));
         assertComesBack(WireFormat.context(), CausalContext.of(new Dot(A, 1), new Dot(A, 3), OTHER));
         assertComesBack(WireFormat.dotFun(WireFormat.key()), DotFun.of(List.of(FIRST, OTHER), List.of("x", "y")));
+    }
+
+    @Test
+    void deltaOfOneDot_hasTheSameBytesWithAndWithoutItsContext() {
+        WireFormat<Causal<DotMap<String, DotSet>>> format = WireFormat.causal(WireFormat.dotSetMap());
+        for (long counter : new long[] {1, 2, 129, Long.MAX_VALUE}) {
+            DotMap<String, DotSet> store = DotMap.touching("x", A, counter);
+            Causal<DotMap<String, DotSet>> explicit = new Causal<>(store, CausalContext.of(new Dot(A, counter)));
+
+            assertArrayEquals(CODEC.encode(format, explicit), CODEC.encode(format, new Causal<>(store)));
+            assertComesBack(format, explicit);
+        }
+    }
+
+    @Test
+    void deltaOfOneDot_outsideOfItsContext_isCorrupt() {
+        WireFormat<Causal<DotMap<String, DotSet>>> format = WireFormat.causal(WireFormat.dotSetMap());
+        for (CausalContext context : List.of(CausalContext.empty(), CausalContext.of(OTHER), CausalContext.of(A, 2))) {
+            byte[] bytes = CODEC.encode(format, new Causal<>(DotMap.touching("x", A, 1), context));
+
+            assertThrows(CorruptDataException.class, () -> CODEC.decode(format, bytes), context::toString);
+        }
     }
 
     @Test
