@@ -41,6 +41,7 @@ public final class ListenerCalls {
     private volatile @Nullable ListenerQueue ofListeners;
     final AtomicLong merged = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
+    final AtomicLong failures = new AtomicLong();
 
     ListenerCalls(BooleanSupplier isKept, LongSupplier ticker, Executor spare, @Nullable Executor all) {
         this.isKept = isKept;

@@ -14,9 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
-import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.Retirements;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +29,16 @@ final class Listeners {
 
     private final ReplicaState state;
     private final Object lock;
-    private final ReplicaCounters counters;
     private final ListenerCalls calls;
     private final Backlog backlog;
     private final CallbackQueue callbacks;
     private final Map<String, Audience> byName = new HashMap<>();
     private final List<Prefixed> prefixed = new ArrayList<>();
-    private final List<Runnable> pending = new ArrayList<>();
+    private final List<Pending> pending = new ArrayList<>();
     private boolean local;
+
+    /* a change that is applied, but not announced yet */
+    private record Pending(ObjectEntry<?, ?, ?> entry, Object change, boolean local) {}
 
     /* the listeners of a name, which may not have an object yet, and the type that they expect */
     private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
@@ -46,15 +46,14 @@ final class Listeners {
     /* a listener of all objects with a name prefix, of any type */
     private record Prefixed(String prefix, Recipient<ObjectChange<?>> listener) {
 
-        boolean hears(String name) {
+        boolean matches(String name) {
             return name.startsWith(prefix) && !Retirements.isInternal(name);
         }
     }
 
-    Listeners(ReplicaState state, Object lock, ReplicaCounters counters, ListenerCalls calls) {
+    Listeners(ReplicaState state, Object lock, ListenerCalls calls) {
         this.state = state;
         this.lock = lock;
-        this.counters = counters;
         this.calls = calls;
         backlog = new Backlog(state);
         callbacks = calls.forListeners(new Rest());
@@ -80,7 +79,7 @@ final class Listeners {
 
     /* While there is a backlog, all changes go into it, which preserves their order. */
     private void changing(ObjectEntry<?, ?, ?> entry) {
-        if (isAnyHeard() && (!backlog.isEmpty() || callbacks.isFull()) && isHeard(entry)) {
+        if (hasListeners() && (!backlog.isEmpty() || callbacks.isFull()) && hasListeners(entry)) {
             backlog.remember(entry);
         }
     }
@@ -89,7 +88,7 @@ final class Listeners {
     private Runnable callsOf(Backlog.Difference difference) {
         String name = difference.entry().name();
         VersionVector version = state.shortVersion();
-        List<Recipient<? super ObjectChange<Object>>> recipients = recipientsOf(difference.entry());
+        List<Recipient<? super ObjectChange<Object>>> recipients = List.copyOf(recipientsOf(difference.entry()));
         return () -> {
             if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
                 LOGGER.log(
@@ -101,16 +100,20 @@ final class Listeners {
             }
             for (Object change : difference.changes().get()) {
                 ObjectChange<Object> event = new ObjectChange<>(name, change, difference.local(), version);
-                recipients.forEach(recipient ->
-                        call(recipient, () -> recipient.accept(event)).run());
+                recipients.forEach(recipient -> recipient.call(event).run());
             }
         };
     }
 
-    private List<Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
-        List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(audienceOf(entry));
+    /* the result is only valid until the next subscription changes */
+    private List<? extends Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
+        List<? extends Recipient<? super ObjectChange<Object>>> named = audienceOf(entry);
+        if (prefixed.isEmpty()) {
+            return named;
+        }
+        List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(named);
         for (Prefixed each : prefixed) {
-            if (each.hears(entry.name())) {
+            if (each.matches(entry.name())) {
                 recipients.add(each.listener);
             }
         }
@@ -138,10 +141,9 @@ final class Listeners {
                     + ", not as a " + typeName + ": take another name");
         }
         settle(entry);
-        Recipient<ObjectChange<Object>> recipient = new Recipient<>(listener);
+        Recipient<ObjectChange<Object>> recipient = new Recipient<>(listener, calls.failures);
         if (first != null) {
-            Object value = entry.hold(Crdt::value);
-            tell(recipient, () -> first.accept(value));
+            callbacks.add(recipient.call(first, entry.hold(Crdt::value)));
         }
         byName.computeIfAbsent(entry.name(), key -> new Audience(typeName, new ArrayList<>()))
                 .listeners
@@ -166,13 +168,13 @@ final class Listeners {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
         state.startingWith(prefix).forEach(this::settle);
-        Prefixed added = new Prefixed(prefix, new Recipient<>(listener));
+        Prefixed added = new Prefixed(prefix, new Recipient<>(listener, calls.failures));
         if (first != null) {
             Map<String, Object> values = new TreeMap<>();
             state.startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
                     .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
-            tell(added.listener, () -> first.accept(Collections.unmodifiableMap(values)));
+            callbacks.add(added.listener.call(first, Collections.unmodifiableMap(values)));
         }
         prefixed.add(added);
         state.startingWith(prefix).forEach(this::observe);
@@ -201,15 +203,14 @@ final class Listeners {
 
     /** Observes an object if it has listeners. */
     void observe(ObjectEntry<?, ?, ?> entry) {
-        entry.crdt().observe(isHeard(entry) ? change -> announce(entry, change) : null);
+        entry.crdt().observe(hasListeners(entry) ? change -> announce(entry, change) : null);
     }
 
-    private boolean isHeard(ObjectEntry<?, ?, ?> entry) {
-        return isAnyHeard()
-                && (!audienceOf(entry).isEmpty() || prefixed.stream().anyMatch(each -> each.hears(entry.name())));
+    private boolean hasListeners(ObjectEntry<?, ?, ?> entry) {
+        return hasListeners() && !recipientsOf(entry).isEmpty();
     }
 
-    private boolean isAnyHeard() {
+    private boolean hasListeners() {
         return !byName.isEmpty() || !prefixed.isEmpty();
     }
 
@@ -219,49 +220,25 @@ final class Listeners {
     }
 
     private void announce(ObjectEntry<?, ?, ?> entry, Object change) {
-        boolean ownChange = local;
-        if (backlog.takes(entry, ownChange)) {
+        if (backlog.takes(entry, local)) {
             callbacks.noteMerged();
-            return;
+        } else {
+            pending.add(new Pending(entry, change, local));
         }
-        pending.add(() -> {
-            ObjectChange<Object> event = new ObjectChange<>(entry.name(), change, ownChange, state.shortVersion());
-            recipientsOf(entry).forEach(recipient -> tell(recipient, () -> recipient.accept(event)));
-        });
     }
 
     /** Announces the changes after they were applied. */
     void flush() {
-        if (!pending.isEmpty()) {
-            pending.forEach(Runnable::run);
-            pending.clear();
+        if (pending.isEmpty()) {
+            return;
         }
-    }
-
-    /** Queues a call of application code, which is made later without the lock. */
-    void tell(Recipient<?> recipient, Runnable notice) {
-        callbacks.add(call(recipient, notice));
-    }
-
-    /** Wraps a call of application code so that it never throws: failures are counted and logged. */
-    Runnable call(Recipient<?> recipient, Runnable notice) {
-        return () -> {
-            try {
-                if (!recipient.isGone()) {
-                    notice.run();
-                }
-            } catch (Throwable failure) { // including errors, and checked exceptions, which other JVM languages throw
-                // undeclared
-                // so
-                long failures;
-                synchronized (lock) {
-                    counters.add(Metric.LISTENER_FAILURES);
-                    failures = counters.get(Metric.LISTENER_FAILURES);
-                }
-                if (Long.bitCount(failures) == 1) {
-                    LOGGER.log(Level.WARNING, "a listener or push sink threw (" + failures + " times so far)", failure);
-                }
+        VersionVector version = state.shortVersion();
+        for (Pending each : pending) {
+            ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
+            for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {
+                callbacks.add(recipient.call(event));
             }
-        };
+        }
+        pending.clear();
     }
 }

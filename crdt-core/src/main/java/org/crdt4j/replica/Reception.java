@@ -3,7 +3,9 @@ package org.crdt4j.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ReplicaCounters;
@@ -58,7 +60,7 @@ final class Reception {
 
     /** Receives messages up to the first refused one; throws if that is the first in the list. */
     List<Reaction> receiveAll(List<Incoming> messages) {
-        List<Reaction> reactions = new ArrayList<>();
+        List<Reaction> reactions = new ArrayList<>(messages.size());
         for (Incoming message : messages) {
             try {
                 reactions.add(receiveNow(message));
@@ -83,15 +85,35 @@ final class Reception {
     }
 
     private Reaction receiveNow(Incoming message) {
-        Message decoded = message.message(state);
-        Response response = retirement.receiving(() -> synchronizer.receive(
-                decoded,
-                applied -> journal.append(() -> applied == decoded ? message.bytes() : replies.encode(applied))));
+        Response response = apply(message);
         retirement.succession().look();
         rights.look();
         listeners.flush();
         waiters.wake();
         journal.advanceIfDue(state, counters, false);
         return Reaction.of(response, refusals());
+    }
+
+    private Response apply(Incoming incoming) {
+        Message message = incoming.message(state);
+        Consumer<Message> keep = journal.keepsNothing()
+                ? applied -> {}
+                : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
+        try {
+            Response response = applyUnderAnyIdentity(message, keep);
+            retirement.renewIfRetired();
+            return response;
+        } finally {
+            state.visibility().publish();
+        }
+    }
+
+    private Response applyUnderAnyIdentity(Message message, Consumer<Message> keep) {
+        try {
+            return synchronizer.receive(message, keep);
+        } catch (DuplicateReplicaException duplicate) { // nothing was changed
+            retirement.leaveIdentity(duplicate);
+            return synchronizer.receive(message, keep);
+        }
     }
 }

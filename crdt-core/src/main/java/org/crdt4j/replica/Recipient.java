@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -9,22 +12,40 @@ import java.util.function.Consumer;
  */
 final class Recipient<T> {
 
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
     private final Consumer<? super T> code;
+    private final AtomicLong failures;
     private volatile boolean gone;
 
-    Recipient(Consumer<? super T> code) {
+    /** Creates a recipient whose exceptions are added to a count. */
+    Recipient(Consumer<? super T> code, AtomicLong failures) {
         this.code = code;
+        this.failures = failures;
     }
 
     void leave() {
         gone = true;
     }
 
-    boolean isGone() {
-        return gone;
+    /** Returns a call with an item. It never throws: failures are counted and logged. */
+    Runnable call(T item) {
+        return call(code, item);
     }
 
-    void accept(T news) {
-        code.accept(news);
+    /** Returns such a call of other code that belongs to the same subscription. */
+    <U> Runnable call(Consumer<? super U> other, U item) {
+        return () -> {
+            try {
+                if (!gone) {
+                    other.accept(item);
+                }
+            } catch (Throwable failure) { // other JVM languages also throw undeclared checked exceptions
+                long count = failures.incrementAndGet();
+                if (Long.bitCount(count) == 1) {
+                    LOGGER.log(Level.WARNING, "a listener or push sink threw (" + count + " times so far)", failure);
+                }
+            }
+        };
     }
 }

@@ -57,14 +57,14 @@ final class Reconciliation implements Comparison {
             Updates updates,
             Function<String, CrdtType<?, ?, ?>> types,
             Supplier<Transaction> transactions,
-            Sinks<Divergence> alarmed) {
+            ListenerCalls calls) {
         this.state = state;
         this.counters = counters;
         this.replies = replies;
         this.updates = updates;
         this.types = types;
         this.transactions = transactions;
-        this.alarmed = alarmed;
+        this.alarmed = new Sinks<>(calls);
     }
 
     Subscription onDivergence(Consumer<? super Divergence> listener) {
@@ -138,7 +138,7 @@ final class Reconciliation implements Comparison {
             return Response.NOTHING;
         }
         if (range.round() < LAST_ROUND) {
-            alarmed.tell(() -> new Divergence(peer, message.seen(), differences));
+            alarmed.tell(new Divergence(peer, message.seen(), differences));
         }
         return isMine[0] || range.round() == LAST_ROUND
                 ? Response.NOTHING

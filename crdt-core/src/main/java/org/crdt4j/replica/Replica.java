@@ -106,7 +106,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 builder.clusterSecret,
                 this::observe);
         waiters = new Waiters(state, replicaLock);
-        listeners = new Listeners(state, lock, counters, replicaLock.calls);
+        listeners = new Listeners(state, lock, replicaLock.calls);
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force);
         updates = new Updates(state, replicaLock, replies, journal, counters, listeners);
         retirement = new RetirementCoordinator(
@@ -115,8 +115,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
         objects = new LiveObjects(state, replicaLock, updates, listeners, unreadable, rights, this::checkpointIfDue);
         lateWrites = new LateWrites(name, state, updates, objects::begin);
-        Sinks<Divergence> alarms = new Sinks<>(replicaLock.calls, listeners);
-        reconciliation = new Reconciliation(state, counters, replies, updates, types::find, objects::begin, alarms);
+        reconciliation =
+                new Reconciliation(state, counters, replies, updates, types::find, objects::begin, replicaLock.calls);
         synchronizer = new Synchronizer(state, counters, replies, unreadable, reconciliation);
         reception =
                 new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters, counters);
@@ -427,7 +427,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
         synchronized (lock) {
-            return ReplicaStats.of(counters, state, waiters.count(), journal.hasFailed());
+            return ReplicaStats.of(
+                    counters, state, replicaLock.calls.failures.get(), waiters.count(), journal.hasFailed());
         }
     }
 

@@ -65,7 +65,12 @@ public record ReplicaStats(
     }
 
     /** Returns the current statistics. */
-    static ReplicaStats of(ReplicaCounters counters, ReplicaState state, int waiting, boolean hasStorageFailed) {
+    static ReplicaStats of(
+            ReplicaCounters counters,
+            ReplicaState state,
+            long listenerFailures,
+            int waiting,
+            boolean hasStorageFailed) {
         long pending = 0;
         long missing = 0;
         for (OperationObject<?, ?, ?, ?> object : state.operationBased()) {
@@ -85,7 +90,7 @@ public record ReplicaStats(
                 counters.get(Metric.DIVERGENCES),
                 counters.get(Metric.COLLECTED),
                 refused(counters, state.withheld(), hasStorageFailed),
-                counters.get(Metric.LISTENER_FAILURES),
+                listenerFailures,
                 pending,
                 missing,
                 waiting,

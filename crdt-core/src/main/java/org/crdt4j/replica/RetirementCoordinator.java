@@ -17,7 +17,6 @@ import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.Retirements;
-import org.crdt4j.replica.protocol.Response;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ final class RetirementCoordinator {
     private final InstantSource time;
     private final Supplier<ReplicaId> identities;
     private final Succession succession;
-    private long tiredUntil = Long.MIN_VALUE;
+    private long pausedUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
     private boolean hasWarned;
 
@@ -78,7 +77,7 @@ final class RetirementCoordinator {
     void opened(@Nullable ReplicaId before, boolean isGone) {
         state.visibility().publish(); // the content of the snapshot is complete
         lastEventAtFirst = state.lastEvent();
-        goOnIfRetired();
+        renewIfRetired();
         predecessor = isGone && !state.id().equals(before) ? before : null;
         if (state.id().equals(before) && state.mark().openings() > 0) {
             state.unconfirmed.begin(updates::hasSinks);
@@ -86,33 +85,19 @@ final class RetirementCoordinator {
     }
 
     /**
-     * Receives a message; if it shows that peers know other events of this identity, receives it again under a new one. Unconfirmed events move
-     * to that identity. If the replica has made any other events since it was opened, it refuses the message: it cannot tell which of them peers
-     * have.
+     * Takes a new identity because peers know other events of this one. Unconfirmed events move to the new identity.
+     *
+     * @throws DuplicateReplicaException the argument, if the replica has made other events since it was opened: it cannot tell which of them
+     * peers have
      */
-    Response receiving(Supplier<Response> receiver) {
-        try {
-            Response response = receiveAsWhoeverItTakes(receiver);
-            goOnIfRetired();
-            return response;
-        } finally {
-            state.visibility().publish();
-        }
-    }
-
-    private Response receiveAsWhoeverItTakes(Supplier<Response> receiver) {
-        try {
-            return receiver.get();
-        } catch (DuplicateReplicaException duplicate) { // nothing was changed
-            if (state.unconfirmed.exist()) {
-                moveEvents();
-            } else if (state.lastEvent() == lastEventAtFirst && time.millis() >= tiredUntil) {
-                tiredUntil = time.millis() + PAUSE_MILLIS;
-                become(farIncarnation());
-            } else {
-                throw duplicate;
-            }
-            return receiver.get();
+    void leaveIdentity(DuplicateReplicaException duplicate) {
+        if (state.unconfirmed.exist()) {
+            moveEvents();
+        } else if (state.lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
+            pausedUntil = time.millis() + PAUSE_MILLIS;
+            become(farIncarnation());
+        } else {
+            throw duplicate;
         }
     }
 
@@ -174,8 +159,8 @@ final class RetirementCoordinator {
                 .toList();
         again.forEach(this::retireOne);
         ReplicaId gone = predecessor;
-        VersionVector heard = counters.peerVersion();
-        if (gone != null && !heard.isEmpty() && state.version().covers(heard)) {
+        VersionVector peerVersion = counters.peerVersion();
+        if (gone != null && !peerVersion.isEmpty() && state.version().covers(peerVersion)) {
             predecessor = null;
             retire(gone);
         }
@@ -198,7 +183,7 @@ final class RetirementCoordinator {
 
     /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its
      * final event number, which no other replica knows for certain. */
-    private void goOnIfRetired() {
+    void renewIfRetired() {
         ReplicaId before = state.id();
         if (state.retirements().contains(before) && state.retirements().isCovered(before, state.version())) {
             become(nextIncarnation());

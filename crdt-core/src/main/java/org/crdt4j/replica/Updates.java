@@ -58,7 +58,7 @@ final class Updates {
         this.journal = journal;
         this.counters = counters;
         this.listeners = listeners;
-        sinks = new Sinks<>(replicaLock.calls, listeners);
+        sinks = new Sinks<>(replicaLock.calls);
         large = new LargeUpdates(state, journal);
     }
 
@@ -271,7 +271,7 @@ final class Updates {
     }
 
     /* A sendable event. It is encoded when the storage or a sink needs it, or immediately if encoding could fail. */
-    private final class Announcement {
+    private final class Announcement implements Supplier<byte[]> {
 
         final Message.Fresh event;
         private byte @Nullable [] message;
@@ -279,11 +279,12 @@ final class Updates {
         Announcement(Message.Fresh event) {
             this.event = event;
             if (!(event instanceof Message.Push push && isShort(push.row()))) {
-                message();
+                message = replies.encode(event);
             }
         }
 
-        byte[] message() {
+        @Override
+        public byte[] get() {
             byte[] encoded = message;
             if (encoded == null) {
                 encoded = replies.encode(event);
@@ -313,18 +314,20 @@ final class Updates {
 
     private void announce(Announcement push) {
         state.recentEvents().add(push.event);
-        tell(push.event.first(), push::message, true);
+        tell(push.event.first(), push, true);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(Step<T, D, C> step, D delta, Announcement push) {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
-        journal.append(push::message);
+        journal.append(push);
         counters.add(Metric.LOCAL_EVENTS);
     }
 
     private void tell(long first, Supplier<byte[]> message, boolean isWhole) {
-        sinks.tell(() -> new LocalEvent(state.id(), first, state.lastEvent(), message.get(), isWhole));
+        if (hasSinks()) {
+            sinks.tell(new LocalEvent(state.id(), first, state.lastEvent(), message.get(), isWhole));
+        }
         listeners.flush();
     }
 
@@ -334,7 +337,7 @@ final class Updates {
         Announcement push = push(step, delta);
         keep(step, delta, push);
         boolean isWhole = !state.rules().retiresByAnswersOnly();
-        tell(push.event.first(), () -> isWhole ? push.message() : replies.digest(false), isWhole);
+        tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
     }
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
@@ -348,7 +351,7 @@ final class Updates {
             List<Part<?, ?, ?>> parts = parts(transaction, eventBefore);
             if (!parts.isEmpty()) {
                 Announcement push = new Announcement(message(parts, eventBefore));
-                journal.append(push::message);
+                journal.append(push);
                 made = true;
                 counters.add(Metric.LOCAL_EVENTS);
                 complete(parts, push.event);

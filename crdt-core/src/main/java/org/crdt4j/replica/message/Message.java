@@ -260,7 +260,12 @@ public sealed interface Message {
 
         @Override
         public List<Part> parts() {
-            return List.of(new Part(previous, last, row));
+            return List.of(part());
+        }
+
+        /** Returns its only part. */
+        public Part part() {
+            return new Part(previous, last, row);
         }
 
         @Override

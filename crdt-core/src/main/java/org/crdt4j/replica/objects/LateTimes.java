@@ -9,12 +9,14 @@ import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.message.Message;
 
 /** Decides which timestamps of peers are accepted although they are too far in the future. */
 public final class LateTimes {
@@ -54,19 +56,17 @@ public final class LateTimes {
     }
 
     /** Like {@link #decode}, but asks for the latest time only if the content has a time, since that reads the clock. */
-    public static <D> Decoded<D> decodeDelta(
-            ObjectEntry<?, ?, ?> entry,
-            Supplier<HybridTimestamp> notAfter,
-            Function<HybridTimestamp, Decoded<D>> decoding) {
+    public static <T extends Crdt<D, C>, D extends Delta<D>, C> Decoded<D> decodeDelta(
+            ObjectEntry<T, D, C> entry, Message.Row row, Codec codec, Supplier<HybridTimestamp> notAfter) {
         try {
-            Decoded<D> decoded = decoding.apply(HybridTimestamp.MAX);
+            Decoded<D> decoded = entry.decodeDelta(row, codec, HybridTimestamp.MAX);
             HybridTimestamp latest = decoded.latestTimestamp();
             if (latest.equals(HybridTimestamp.ZERO) || latest.compareTo(notAfter.get()) <= 0) {
                 return decoded;
             }
         } catch (IncompatibleTypeException reason) { // thrown again below, unless a time before the value is too late
         }
-        return decode(entry, notAfter.get(), decoding);
+        return decode(entry, notAfter.get(), latest -> entry.decodeDelta(row, codec, latest));
     }
 
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> boolean takesLater(

@@ -19,8 +19,6 @@ public enum Metric {
     DIVERGENCES,
     /** Empty objects that were dropped. */
     COLLECTED,
-    /** Listener calls that threw an exception. */
-    LISTENER_FAILURES,
     /** Changes of identity. */
     IDENTITIES
 }

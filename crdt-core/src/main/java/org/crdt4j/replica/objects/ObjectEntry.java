@@ -40,6 +40,10 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     private final CrdtType<T, D, C> type;
     private T crdt;
     private final ReplicaContext context;
+
+    /* that of the context; here it is one cache miss closer */
+    private final MutableCausalContext clock;
+
     private long countedHigh;
     private long countedLow;
     private boolean isCounted = true;
@@ -56,6 +60,7 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
         this.type = type;
         this.crdt = crdt;
         this.context = context;
+        this.clock = context.context();
     }
 
     public static <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> of(
@@ -121,7 +126,7 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     }
 
     public final MutableCausalContext clock() {
-        return context.context();
+        return clock;
     }
 
     /** Returns the limits for rows, which are those of the replica. */

@@ -30,7 +30,7 @@ public final class Received implements DotCover {
 
     private VersionVector shortVersion = VersionVector.empty();
 
-    /* the origins whose entries were raised since the short version was computed */
+    /* the origins whose entries were raised since the short version was computed, while it is steady */
     private final Set<ReplicaId> raised = new HashSet<>();
     private @Nullable ReplicaId raisedLast;
     private int shortenedBy;
@@ -98,7 +98,7 @@ public final class Received implements DotCover {
 
     private void noteRaised(ReplicaId origin) {
         version = null;
-        if (!origin.equals(raisedLast)) {
+        if (isSteady && !origin.equals(raisedLast)) {
             raised.add(origin);
             raisedLast = origin;
         }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.protocol;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -124,9 +124,6 @@ public final class FreshEvents {
             }
             return Response.NOTHING;
         }
-        for (Part part : decoded) {
-            checkOwn.accept(part.context.max(state.id()));
-        }
         List<Part> ready = ready(decoded, origin);
         if (!state.rules().isApplicable(ready.size(), decoded.size())) {
             counters.add(Metric.HOLES);
@@ -176,34 +173,42 @@ public final class FreshEvents {
         return new IncompatibleTypeException("it depends on an event that has not arrived");
     }
 
+    /* returns the parts whose dependencies have arrived */
     private List<Part> ready(List<Part> parts, ReplicaId origin) {
-        for (Part part : parts) {
-            if (comesEarly(part, origin)) {
-                return parts.stream().filter(each -> !comesEarly(each, origin)).toList();
-            }
+        boolean isAnyEarly = false;
+        for (int index = 0; index < parts.size(); index++) {
+            Part part = parts.get(index);
+            checkOwn.accept(part.context.max(state.id()));
+            isAnyEarly |= comesEarly(part, origin);
         }
-        return parts;
+        return isAnyEarly
+                ? parts.stream().filter(each -> !comesEarly(each, origin)).toList()
+                : parts;
     }
 
     /* returns the parts that are not reflected on their objects yet */
     private List<Part> decodeNew(Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
-        List<Message.Part> parts = event.parts();
-        List<Part> decoded = new ArrayList<>(parts.size());
-        for (Message.Part part : parts) {
-            ObjectEntry<?, ?, ?> present = state.objects().get(part.row().name());
-            if (part.last() > known(present, event.origin())) {
-                decoded.add(decode(unreadable.entryOf(part.row(), present), part, event, notAfter));
-            }
+        if (event instanceof Message.Push push) {
+            Part only = decodeIfNew(push.part(), event, notAfter);
+            return only == null ? List.of() : List.of(only);
         }
-        return decoded;
+        return event.parts().stream()
+                .map(part -> decodeIfNew(part, event, notAfter))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private @Nullable Part decodeIfNew(Message.Part part, Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
+        ObjectEntry<?, ?, ?> present = state.objects().get(part.row().name());
+        return part.last() > known(present, event.origin())
+                ? decode(unreadable.entryOf(part.row(), present), part, event, notAfter)
+                : null;
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Part decode(
             ObjectEntry<T, D, C> entry, Message.Part part, Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
         try {
-            Decoded<D> content = LateTimes.decodeDelta(
-                    entry, notAfter, latest -> entry.decodeDelta(part.row(), state.codec(), latest));
-            return new Applied<>(entry, part, content);
+            return new Applied<>(entry, part, LateTimes.decodeDelta(entry, part.row(), state.codec(), notAfter));
         } catch (IncompatibleTypeException reason) {
             CausalContext context = unreadable.contextOf(part.row().content(), event.origin());
             return new Kept(entry, part, context, reason);
@@ -211,8 +216,8 @@ public final class FreshEvents {
     }
 
     private void apply(List<Part> parts, Message.Fresh push) {
-        for (Part part : parts) {
-            part.join(push);
+        for (int index = 0; index < parts.size(); index++) {
+            parts.get(index).join(push);
         }
         state.received().addInterval(push.origin(), push.first(), push.last());
         if (push instanceof Message.AtomicPush together) {
