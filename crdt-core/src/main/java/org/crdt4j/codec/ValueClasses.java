@@ -79,6 +79,9 @@ final class ValueClasses {
 
     /** Returns the tag of a value other than a string. */
     int tagOf(Object value) {
+        if (value instanceof Integer || value instanceof Long) { // the most common ones need no lookup
+            return value instanceof Long ? Tag.LONG : Tag.INTEGER;
+        }
         Integer scalar = Scalars.TAGS.get(value.getClass());
         if (scalar != null) {
             return scalar;

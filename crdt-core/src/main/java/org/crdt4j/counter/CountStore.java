@@ -221,9 +221,18 @@ public final class CountStore implements DotStore<CountStore> {
      * @return everything that was counted and not reset
      */
     public BigInteger sum() {
-        if (size() == 1 && numbers[RESET_TOTAL] == 0) {
-            return BigInteger.valueOf(numbers[TOTAL]);
+        try {
+            long sum = 0;
+            for (int index = 0; index < size(); index++) {
+                sum = Math.addExact(sum, Math.subtractExact(get(index, TOTAL), get(index, RESET_TOTAL)));
+            }
+            return BigInteger.valueOf(sum);
+        } catch (ArithmeticException overflow) {
+            return largeSum();
         }
+    }
+
+    private BigInteger largeSum() {
         BigInteger sum = BigInteger.ZERO;
         for (int index = 0; index < size(); index++) {
             sum = sum.add(BigInteger.valueOf(get(index, TOTAL))).subtract(BigInteger.valueOf(get(index, RESET_TOTAL)));

@@ -2,7 +2,6 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
-import java.util.Objects;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
@@ -98,12 +97,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<CountStore> increment(long amount) {
-        CountStore before = store();
-        CountStore.Entry entry = before.step(replicaContext(), amount);
-        CountStore after = before.with(entry, isObserved() ? null : owner()); // a report needs both stores
-        Causal<CountStore> delta = commit(after, CountStore.of(entry));
-        if (isObserved()) {
-            report(change(before, after));
+        BigInteger before = isObserved() ? bigValue() : null;
+        CountStore.Entry entry = store().step(replicaContext(), amount);
+        Causal<CountStore> delta = commit(store().with(entry, owner()), CountStore.of(entry));
+        if (before != null) {
+            report(change(before, bigValue()));
         }
         return delta;
     }
@@ -146,8 +144,14 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     /* the result is owned, so that later increments can be taken in place */
     @Override
     protected CountStore join(CountStore mine, CountStore theirs, JoinScope scope) {
+        BigInteger before = isObserved() ? mine.sum() : null;
+        if (before != null && mine.take(theirs, scope.theirs(), owner())) {
+            scope.markChanged();
+            report(change(before, mine.sum()));
+            return mine;
+        }
         CountStore joined = super.join(mine, theirs, scope);
-        return isObserved() || !scope.changed() ? joined : joined.ownedBy(scope.owner());
+        return scope.changed() ? joined.ownedBy(scope.owner()) : joined;
     }
 
     @Override
@@ -162,9 +166,11 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
 
     @Override
     public @Nullable ValueChange<BigInteger> change(CountStore before, CountStore after) {
-        BigInteger old = before.sum();
-        BigInteger now = after.sum();
-        return Objects.equals(old, now) ? null : new ValueChange<>(old, now);
+        return change(before.sum(), after.sum());
+    }
+
+    private static @Nullable ValueChange<BigInteger> change(BigInteger before, BigInteger after) {
+        return before.equals(after) ? null : new ValueChange<>(before, after);
     }
 
     @Override
