@@ -3,9 +3,8 @@ package org.crdt4j.replica;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
@@ -20,7 +19,11 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     /* One thread at a time is delivering, from begin until poll finds nothing for it. A writer blocks when too many calls are queued; a thread
-     * that receives messages never does. */
+     * that receives messages never does.
+     *
+     * The calls are a linked list. Its end belongs to the holder of the replica's lock and its start to the delivering thread, so neither takes
+     * this queue's lock for each call. That lock guards who is delivering, and up to which call. A writer adds before it asks under the lock
+     * whether a thread is delivering, and that thread stops under the lock, so one of them sees the call. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
@@ -37,24 +40,42 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    private final Queue<Runnable> queue = new ArrayDeque<>();
     private final BooleanSupplier isKept;
 
     /* The thread that is making the calls. Read without a lock: a thread checks whether it is itself, or takes it as a hint. */
     private @Nullable Thread calling;
 
-    /* written under the lock */
+    /* written under the replica's lock; the count publishes the links */
+    private Link last = new Link(CallbackQueue::callNothing);
     private volatile long added;
-    private volatile long taken;
-    private volatile boolean late;
-    private boolean delivering;
-    private int waiting;
 
-    /* the number of added calls whose changes are durable; used by the calling thread */
-    private volatile long kept;
+    /* written by the delivering thread: the link of the call taken last, and the limit that it has read */
+    private Link first = last;
+    private volatile long taken;
+    private long permitted;
+
+    /* written under the lock */
+    private volatile boolean late;
+    private volatile int waiting;
+    private boolean delivering;
+
+    /* the number of added calls whose changes are durable; used by the delivering thread */
+    private long kept;
 
     /* guarded by the replica's lock */
     private boolean hasNews;
+
+    private static final class Link {
+
+        Runnable call;
+
+        @Nullable
+        Link next;
+
+        Link(Runnable call) {
+            this.call = call;
+        }
+    }
 
     /** Creates a queue. The argument makes the changes of all added calls durable; if it fails, the calls are not made. */
     CallbackQueue(BooleanSupplier isKept) {
@@ -67,7 +88,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /** Returns the executor for the calls that no writer makes. */
     abstract Executor executor();
 
-    /** Returns the number of the first call that the delivering thread must not make. Called under the lock. */
+    /** Returns the number of the first call that the delivering thread must not make. Called under the lock; it only grows during a delivery. */
     long limit() {
         return added;
     }
@@ -89,14 +110,11 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /** Adds a call. Callers hold the replica's lock. */
     final void add(Runnable call) {
         hasNews = true;
-        lock.lock();
-        try {
-            queue.add(call);
-            long before = added;
-            added = before + 1;
-        } finally {
-            lock.unlock();
-        }
+        Link link = new Link(call);
+        last.next = link;
+        last = link;
+        long before = added;
+        added = before + 1;
     }
 
     /** Records that there are merged calls. Callers hold the replica's lock. */
@@ -147,6 +165,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
             return false;
         }
         delivering = true;
+        permitted = limit();
         return true;
     }
 
@@ -167,9 +186,9 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     /* the wait is bounded: the called code may be waiting for this thread, which would deadlock */
     private void awaitRoom() {
         long left = PATIENCE_NANOS;
-        waiting++;
+        countWaiting(1);
         try {
-            while (queue.size() > ROOM && !late && !isMerging() && left > 0) {
+            while (size() > ROOM && !late && !isMerging() && left > 0) {
                 left = moved.awaitNanos(left);
             }
             if (left <= 0) {
@@ -179,8 +198,13 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt(); // the change is already made, so this is left to the caller
         } finally {
-            waiting--;
+            countWaiting(-1);
         }
+    }
+
+    private void countWaiting(int more) {
+        int before = waiting;
+        waiting = before + more;
     }
 
     /** Whether new changes are merged instead of queued. */
@@ -278,7 +302,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         deliver(false);
         long left = nanos;
         lock.lock();
-        waiting++;
+        countWaiting(1);
         try {
             long own = added;
             /* a call is taken only after the previous one was made */
@@ -287,7 +311,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
             }
             return left > 0;
         } finally {
-            waiting--;
+            countWaiting(-1);
             lock.unlock();
         }
     }
@@ -306,32 +330,51 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     }
 
     private @Nullable Runnable poll() {
+        if (taken < permitted) {
+            return take();
+        }
         lock.lock();
         try {
-            Runnable next = null;
-            if (taken < limit()) {
-                next = queue.remove();
-                long before = taken;
-                taken = before + 1;
+            permitted = limit();
+            if (taken < permitted) {
+                return take();
             } else if (hasMerged()) {
-                next = MERGED;
-            } else {
-                stop();
+                return MERGED;
             }
-            if (waiting > 0 && queue.size() <= ROOM) {
-                moved.signalAll();
-            }
-            return next;
+            stop();
+            return null;
         } finally {
             lock.unlock();
         }
     }
 
+    private Runnable take() {
+        Link link = Objects.requireNonNull(first.next);
+        Runnable call = link.call;
+        link.call = CallbackQueue::callNothing; // a taken link keeps nothing from the garbage collector
+        first.next = null;
+        first = link;
+        long before = taken;
+        taken = before + 1;
+        if (waiting > 0 && size() <= ROOM) {
+            lock.lock();
+            try {
+                moved.signalAll();
+            } finally {
+                lock.unlock();
+            }
+        }
+        return call;
+    }
+
     private void stop() {
         calling = null;
         delivering = false;
-        if (late && queue.isEmpty()) {
+        if (late && size() == 0) {
             late = false;
+        }
+        if (waiting > 0) {
+            moved.signalAll();
         }
         stopped();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.error.CrdtException;
@@ -39,7 +40,11 @@ final class Incoming {
     }
 
     static List<Incoming> all(List<byte[]> messages, ReplicaState state, ReplicaLock replicaLock) {
-        return messages.stream().map(message -> of(message, state, replicaLock)).toList();
+        List<Incoming> all = new ArrayList<>(messages.size());
+        for (byte[] message : messages) {
+            all.add(of(message, state, replicaLock));
+        }
+        return all;
     }
 
     private static void unite(Message.Piece piece, ReplicaState state, ReplicaLock replicaLock) {
