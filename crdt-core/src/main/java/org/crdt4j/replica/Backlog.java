@@ -112,7 +112,8 @@ final class Backlog {
             };
         }
         /* a separate context: the replica has already seen the events that the copy is to receive */
-        ReplicaContext surroundings = ReplicaContext.of(state.id(), state.clock(), () -> 0L);
+        ReplicaContext surroundings =
+                ReplicaContext.of(state.id(), state.settings().clock(), () -> 0L);
         surroundings.context().addAll(entry.clock().snapshot());
         T before = entry.copy(surroundings).crdt();
         return now -> {

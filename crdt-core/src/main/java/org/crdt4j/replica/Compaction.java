@@ -18,10 +18,10 @@ final class Compaction {
             if (!state.version().covers(version)) {
                 return false;
             }
-            stable = stable.meet(state.retirements().complete(version));
+            stable = stable.meet(state.received().retirements().complete(version));
         }
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
-            state.compact(entry, stable);
+            state.objects().compact(entry, stable);
         }
         return true;
     }

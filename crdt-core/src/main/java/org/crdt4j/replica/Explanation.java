@@ -76,8 +76,10 @@ public record Explanation(
 
     /* callers hold the lock */
     static Explanation of(ObjectEntry<?, ?, ?> entry, ReplicaState state) {
-        Set<String> together = new TreeSet<>(
-                state.atomicEvents().unit(entry.name(), VersionVector.empty()).names());
+        Set<String> together = new TreeSet<>(state.history()
+                .atomic()
+                .unit(entry.name(), VersionVector.empty())
+                .names());
         together.remove(entry.name());
         List<RuntimeException> failures = new ArrayList<>();
         long bytes = bytes(entry, state, failures);

@@ -50,10 +50,12 @@ final class Incoming {
     private static void unite(Message.Piece piece, ReplicaState state, ReplicaLock replicaLock) {
         Assemblies.Open<?, ?, ?> row;
         synchronized (replicaLock.lock) {
-            row = replicaLock.isOpen() ? state.assemblies().begun(piece).orElse(null) : null;
+            row = replicaLock.isOpen()
+                    ? state.objects().assemblies().begun(piece).orElse(null)
+                    : null;
         }
         if (row != null) {
-            row.unite(piece, state.codec(), state.clock().latestAcceptable());
+            row.unite(piece, state.codec(), state.settings().clock().latestAcceptable());
         }
     }
 

@@ -13,14 +13,16 @@ final class Invariants {
 
     /** Returns the events that are reflected on an object, including those that a peer had seen when it dropped the object. */
     static DotCover reflected(ReplicaState state, String name) {
-        return state.find(name)
+        return state.objects()
+                .find(name)
                 .<DotCover>map(entry -> entry.floor().or(reflectedByClock(state, name)))
                 .orElse(state.received());
     }
 
     /** Like {@link #reflected}, without the events from dropping. */
     static DotCover reflectedByClock(ReplicaState state, String name) {
-        return state.find(name)
+        return state.objects()
+                .find(name)
                 .<DotCover>map(entry -> state.received().or(entry.clock().vector()))
                 .orElse(state.received());
     }
@@ -32,23 +34,26 @@ final class Invariants {
                 return crdt;
             });
             entry.clock().vector().forEach((origin, event) -> {
-                if (state.index().at(origin, event) != entry) {
+                if (state.history().index().at(origin, event) != entry) {
                     throw new IllegalStateException(
                             "event " + origin + ":" + event + " of " + entry.name() + " is not indexed");
                 }
             });
         }
-        if (state.received().contiguous(state.id()) < state.lastEvent()) {
+        if (state.received().contiguous(state.id()) < state.identity().lastEvent()) {
             throw new IllegalStateException(
-                    "own events up to " + state.lastEvent() + ", but the version says " + state.version());
+                    "own events up to " + state.identity().lastEvent() + ", but the version says " + state.version());
         }
         VersionVector version = state.version();
-        if (!state.shortVersion().equals(state.retirements().shorten(version, version))) {
-            throw new IllegalStateException("the version " + version + " is given as " + state.shortVersion());
+        if (!state.received()
+                .shortVersion()
+                .equals(state.received().retirements().shorten(version, version))) {
+            throw new IllegalStateException("the version " + version + " is given as "
+                    + state.received().shortVersion());
         }
-        if (!state.retirements().complete(version).equals(version)) {
-            throw new IllegalStateException("the version " + version + " covers one of " + state.retirements()
-                    + ", and not all that was there of the retired replica");
+        if (!state.received().retirements().complete(version).equals(version)) {
+            throw new IllegalStateException("the version " + version + " covers one of "
+                    + state.received().retirements() + ", and not all that was there of the retired replica");
         }
     }
 }

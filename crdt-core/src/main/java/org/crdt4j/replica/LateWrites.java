@@ -6,7 +6,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -32,7 +31,7 @@ final class LateWrites {
     private final String name;
     private final ReplicaState state;
     private final Updates updates;
-    private final Supplier<Transaction> transactions;
+    private final ObjectLookup lookup;
 
     /* Operations keep their times, and so do the writes of other replicas until their authors correct them. Searching after each change would be too
      * slow, so an unsuccessful search delays the next one. */
@@ -51,11 +50,11 @@ final class LateWrites {
     private boolean wasAhead;
     private int retirements;
 
-    LateWrites(String name, ReplicaState state, Updates updates, Supplier<Transaction> transactions) {
+    LateWrites(String name, ReplicaState state, Updates updates, ObjectLookup lookup) {
         this.name = name;
         this.state = state;
         this.updates = updates;
-        this.transactions = transactions;
+        this.lookup = lookup;
     }
 
     /** Checks whether the wall clock was set back, and corrects writes if necessary. */
@@ -64,14 +63,14 @@ final class LateWrites {
             looks = 0;
             fruitless = false;
         }
-        state.clock().notice();
+        state.settings().clock().notice();
         correct();
         takeOver();
     }
 
     /** Corrects writes if an update has detected that the clock is ahead. */
     void correct() {
-        HybridClock clock = state.clock();
+        HybridClock clock = state.settings().clock();
         if (!clock.isAhead() || fruitless) {
             return;
         }
@@ -95,11 +94,11 @@ final class LateWrites {
 
     /* a retired replica does not correct its own writes */
     private void takeOver() {
-        if (!wasAhead || state.retirements().size() == retirements) {
+        if (!wasAhead || state.received().retirements().size() == retirements) {
             return;
         }
-        retirements = state.retirements().size();
-        long writes = correctAll(state.clock().latestAcceptable());
+        retirements = state.received().retirements().size();
+        long writes = correctAll(state.settings().clock().latestAcceptable());
         if (writes > 0) {
             LOGGER.log(
                     Level.WARNING,
@@ -110,7 +109,7 @@ final class LateWrites {
     }
 
     private long correctAll(HybridTimestamp latest) {
-        state.recentEvents().clear(); // peers would refuse them again
+        state.history().recent().clear(); // peers would refuse them again
         long writes = 0;
         for (ObjectEntry<?, ?, ?> entry : List.copyOf(state.objects().all())) {
             writes += correct(entry, latest);
@@ -119,11 +118,11 @@ final class LateWrites {
     }
 
     private boolean isMine(ReplicaId author) {
-        return author.id() == state.id().id() || state.retirements().isBy(author, state.id());
+        return author.id() == state.id().id() || state.received().retirements().isBy(author, state.id());
     }
 
     private boolean isNews() {
-        long now = state.monotonicNanos();
+        long now = state.settings().monotonicNanos();
         boolean news = !hasTold || now - silentUntil > 0;
         hasTold = true;
         silentUntil = now + SILENCE_NANOS;
@@ -152,7 +151,7 @@ final class LateWrites {
             ObjectEntry<T, D, C> entry, HybridTimestamp latest, int most) {
         List<Integer> writes = new ArrayList<>();
         updates.update(
-                transactions.get(),
+                lookup.begin(),
                 transaction -> transaction
                         .object(entry.name(), entry.type())
                         .update(crdt ->

@@ -57,6 +57,7 @@ final class Listeners {
         this.calls = calls;
         backlog = new Backlog(state);
         callbacks = calls.forListeners(new Rest());
+        state.objects().observeBy(this::observe);
         state.visibility().beforeChanges(this::changing);
     }
 
@@ -87,7 +88,7 @@ final class Listeners {
     /* for the current listeners */
     private Runnable callsOf(Backlog.Difference difference) {
         String name = difference.entry().name();
-        VersionVector version = state.shortVersion();
+        VersionVector version = state.received().shortVersion();
         List<Recipient<? super ObjectChange<Object>>> recipients = List.copyOf(recipientsOf(difference.entry()));
         return () -> {
             if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
@@ -155,7 +156,7 @@ final class Listeners {
     /** Subscribes a listener that first receives the difference from the state that it knows. */
     Subscription goOn(ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
         Supplier<List<?>> changes = known.until(entry);
-        VersionVector version = state.shortVersion();
+        VersionVector version = state.received().shortVersion();
         Consumer<Object> first = value -> changes.get()
                 .forEach(change -> listener.accept(new ObjectChange<>(entry.name(), change, false, version)));
         return add(entry, first, listener);
@@ -167,17 +168,18 @@ final class Listeners {
             Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
-        state.startingWith(prefix).forEach(this::settle);
+        state.objects().startingWith(prefix).forEach(this::settle);
         Prefixed added = new Prefixed(prefix, new Recipient<>(listener, calls.failures));
         if (first != null) {
             Map<String, Object> values = new TreeMap<>();
-            state.startingWith(prefix)
+            state.objects()
+                    .startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
                     .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
             callbacks.add(added.listener.call(first, Collections.unmodifiableMap(values)));
         }
         prefixed.add(added);
-        state.startingWith(prefix).forEach(this::observe);
+        state.objects().startingWith(prefix).forEach(this::observe);
         return () -> remove(added);
     }
 
@@ -185,7 +187,7 @@ final class Listeners {
         gone.listener.leave();
         synchronized (lock) {
             if (prefixed.removeIf(each -> each == gone)) {
-                state.startingWith(gone.prefix).forEach(this::observe);
+                state.objects().startingWith(gone.prefix).forEach(this::observe);
             }
         }
     }
@@ -196,7 +198,7 @@ final class Listeners {
             Audience rest = byName.get(name);
             if (rest != null && rest.listeners.remove(recipient) && rest.listeners.isEmpty()) {
                 byName.remove(name);
-                state.find(name).ifPresent(this::observe);
+                state.objects().find(name).ifPresent(this::observe);
             }
         }
     }
@@ -232,7 +234,7 @@ final class Listeners {
         if (pending.isEmpty()) {
             return;
         }
-        VersionVector version = state.shortVersion();
+        VersionVector version = state.received().shortVersion();
         for (Pending each : pending) {
             ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
             for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {

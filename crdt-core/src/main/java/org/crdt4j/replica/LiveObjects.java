@@ -4,29 +4,29 @@ package org.crdt4j.replica;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.objects.Admission;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
-import org.crdt4j.replica.protocol.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
 /** Gives handles access to the objects of a replica: queries, single and atomic updates, and listeners. Thread-safe. */
-final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
+final class LiveObjects implements ObjectAccess {
 
     private final ReplicaState state;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Listeners listeners;
-    private final UnreadableObjects unreadable;
+    private final ObjectLookup lookup;
     private final RightsRequests rights;
-    private final BooleanSupplier checkpointIfDue;
+    private final LateWrites lateWrites;
+    private final Journal journal;
     private @Nullable Transaction transaction;
 
     LiveObjects(
@@ -34,16 +34,18 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             ReplicaLock replicaLock,
             Updates updates,
             Listeners listeners,
-            UnreadableObjects unreadable,
+            ObjectLookup lookup,
             RightsRequests rights,
-            BooleanSupplier checkpointIfDue) {
+            LateWrites lateWrites,
+            Journal journal) {
         this.state = state;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.listeners = listeners;
-        this.unreadable = unreadable;
+        this.lookup = lookup;
         this.rights = rights;
-        this.checkpointIfDue = checkpointIfDue;
+        this.lateWrites = lateWrites;
+        this.journal = journal;
     }
 
     @Override
@@ -72,7 +74,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> present(
             String object, CrdtType<T, D, C> type) {
         ObjectEntry<T, D, C> written = transaction == null ? null : transaction.find(object, type);
-        return written != null ? written : entry(object, type);
+        return written != null ? written : lookup.entry(object, type);
     }
 
     @Override
@@ -81,7 +83,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
         Objects.requireNonNull(mutators, "mutators");
         replicaLock.changing(() -> {
             updates.update(entry(object), mutators);
-            return checkpointIfDue.getAsBoolean();
+            return finishUpdate();
         });
     }
 
@@ -97,15 +99,15 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             ReplicatedObject<T, D, C> object, Mutator<T, D> mutator) {
         replicaLock.changing(() -> {
             updates.updateSmall(entry(object), mutator);
-            return checkpointIfDue.getAsBoolean();
+            return finishUpdate();
         });
     }
 
     /* a handle of routed objects may be used with several replicas, so it remembers no entry */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(ReplicatedObject<T, D, C> object) {
         ObjectEntry<T, D, C> entry = object.recent;
-        if (entry == null || !state.contains(entry)) {
-            entry = entry(object.name(), object.type());
+        if (entry == null || !state.objects().contains(entry)) {
+            entry = lookup.entry(object.name(), object.type());
             if (object.isIssuedBy(this)) {
                 object.recent = entry;
             }
@@ -116,8 +118,8 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
         replicaLock.changing(() -> {
-            updates.delete(entry(object, type));
-            return checkpointIfDue.getAsBoolean();
+            updates.delete(lookup.entry(object, type));
+            return finishUpdate();
         });
     }
 
@@ -130,7 +132,7 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
         replicaLock.changing(() -> {
-            Transaction made = new Transaction(state, replicaLock.lock, admission(""), this, names);
+            Transaction made = lookup.begin(names);
             transaction = made;
             try {
                 updates.update(made, changes);
@@ -140,31 +142,27 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
                     readAll();
                 }
             }
-            return checkpointIfDue.getAsBoolean();
+            return finishUpdate();
         });
     }
 
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */
     void know(CrdtType<?, ?, ?> type) {
-        if (isNewTo(type) && replicaLock.isOpen()) {
+        if (lookup.isNewTo(type) && replicaLock.isOpen()) {
             replicaLock.changing(this::readAll);
         }
     }
 
     private boolean readAll() {
-        unreadable.readAll();
+        lookup.readAll();
         listeners.flush();
         return true;
     }
 
-    @Override
-    public boolean isNewTo(CrdtType<?, ?, ?> type) {
-        return unreadable.isNewTo(type);
-    }
-
-    /** Starts a transaction. */
-    Transaction begin() {
-        return new Transaction(state, replicaLock.lock, admission(""), this, name -> {});
+    /** Corrects writes if the update has found the clock ahead, and writes a portion of a snapshot. Returns whether one is due. */
+    boolean finishUpdate() {
+        lateWrites.correct();
+        return journal.advanceIfDue(state, true);
     }
 
     @Override
@@ -173,20 +171,20 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
             CrdtType<T, D, C> type,
             @Nullable Consumer<Object> first,
             Consumer<ObjectChange<Object>> listener) {
-        return replicaLock.changing(() -> listeners.add(entry(object, type), first, listener));
+        return replicaLock.changing(() -> listeners.add(lookup.entry(object, type), first, listener));
     }
 
     /** Takes over a listener from the replica that this one replaces. It first receives the difference between the two. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
-        Backlog.Differences told =
-                before.replicaLock.reading(() -> new Backlog(before.state).differences(before.entry(object, type)));
-        return replicaLock.changing(() -> listeners.goOn(entry(object, type), told, listener));
+        Backlog.Differences told = before.replicaLock.reading(
+                () -> new Backlog(before.state).differences(before.lookup.entry(object, type)));
+        return replicaLock.changing(() -> listeners.goOn(lookup.entry(object, type), told, listener));
     }
 
     @Override
     public Admission admission(String object) {
-        return new Admission(state.codec().plain(), state.clock(), state.id(), object);
+        return lookup.admission(object);
     }
 
     @Override
@@ -195,18 +193,5 @@ final class LiveObjects implements ObjectAccess, Transaction.EntryFinder {
     @Override
     public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
         return rights.request(counter, BigInteger.valueOf(amount), timeout);
-    }
-
-    /** Returns the object, or a new one that is added to the replica with its first event. Callers hold the lock. */
-    @Override
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
-            String object, CrdtType<T, D, C> type) {
-        ObjectEntry<?, ?, ?> present = state.objects().get(object);
-        if (present == null) {
-            ObjectEntry<T, D, C> entry = state.prepare(object, type);
-            listeners.observe(entry);
-            return entry;
-        }
-        return unreadable.read(present).as(type);
     }
 }

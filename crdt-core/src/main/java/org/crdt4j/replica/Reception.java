@@ -25,7 +25,6 @@ final class Reception {
     private final Journal journal;
     private final Listeners listeners;
     private final Waiters waiters;
-    private final ReplicaCounters counters;
 
     Reception(
             ReplicaState state,
@@ -35,8 +34,7 @@ final class Reception {
             Replies replies,
             Journal journal,
             Listeners listeners,
-            Waiters waiters,
-            ReplicaCounters counters) {
+            Waiters waiters) {
         this.state = state;
         this.synchronizer = synchronizer;
         this.retirement = retirement;
@@ -45,7 +43,6 @@ final class Reception {
         this.journal = journal;
         this.listeners = listeners;
         this.waiters = waiters;
-        this.counters = counters;
     }
 
     /** Receives one message, and counts it if it is refused. */
@@ -53,7 +50,7 @@ final class Reception {
         try {
             return receiveNow(message);
         } catch (CrdtException refusal) {
-            counters.refused(refusal);
+            state.counters().refused(refusal);
             throw refusal;
         }
     }
@@ -68,7 +65,7 @@ final class Reception {
                 if (!reactions.isEmpty()) {
                     return reactions; // it is refused again, and counted, when it is first in the list
                 }
-                counters.refused(refusal);
+                state.counters().refused(refusal);
                 throw refusal;
             }
         }
@@ -76,7 +73,7 @@ final class Reception {
     }
 
     private List<Refusal> refusals() {
-        List<ReplicaCounters.RefusedPart> parts = counters.takeRefusedParts();
+        List<ReplicaCounters.RefusedPart> parts = state.counters().takeRefusedParts();
         return parts.isEmpty()
                 ? List.of()
                 : parts.stream()
@@ -90,7 +87,7 @@ final class Reception {
         rights.look();
         listeners.flush();
         waiters.wake();
-        journal.advanceIfDue(state, counters, false);
+        journal.advanceIfDue(state, false);
         return Reaction.of(response, refusals());
     }
 

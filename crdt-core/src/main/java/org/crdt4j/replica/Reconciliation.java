@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -22,7 +21,6 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.Comparison;
 import org.crdt4j.replica.protocol.Replies;
@@ -40,11 +38,10 @@ final class Reconciliation implements Comparison {
     private static final int LAST_ROUND = 3;
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private final Replies replies;
     private final Updates updates;
     private final Function<String, CrdtType<?, ?, ?>> types;
-    private final Supplier<Transaction> transactions;
+    private final ObjectLookup lookup;
     private final Sinks<Divergence> alarmed;
     private Fingerprint lastMine = Fingerprint.ZERO;
     private Fingerprint lastTheirs = Fingerprint.ZERO;
@@ -52,18 +49,16 @@ final class Reconciliation implements Comparison {
 
     Reconciliation(
             ReplicaState state,
-            ReplicaCounters counters,
             Replies replies,
             Updates updates,
             Function<String, CrdtType<?, ?, ?>> types,
-            Supplier<Transaction> transactions,
+            ObjectLookup lookup,
             ListenerCalls calls) {
         this.state = state;
-        this.counters = counters;
         this.replies = replies;
         this.updates = updates;
         this.types = types;
-        this.transactions = transactions;
+        this.lookup = lookup;
         this.alarmed = new Sinks<>(calls);
     }
 
@@ -100,7 +95,8 @@ final class Reconciliation implements Comparison {
     /* creates an object that has seen what the peer has seen, and none of the events received here */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepareTheirs(
             String name, CrdtType<T, D, C> type) {
-        ReplicaContext surroundings = ReplicaContext.of(state.id(), state.clock(), () -> 0L);
+        ReplicaContext surroundings =
+                ReplicaContext.of(state.id(), state.settings().clock(), () -> 0L);
         return ObjectEntry.of(name, type, surroundings);
     }
 
@@ -113,7 +109,10 @@ final class Reconciliation implements Comparison {
     public Response receive(Message.RangeDigest digest) {
         Message.Range range = digest.range();
         boolean differs = isStillTheSame(range.header())
-                && !state.contentFingerprint(range.low(), range.high()).equals(digest.fingerprint());
+                && !state.objects()
+                        .fingerprints()
+                        .ofContent(range.low(), range.high())
+                        .equals(digest.fingerprint());
         return differs ? Response.replying(List.of(replies.rangePull(range))) : Response.NOTHING;
     }
 
@@ -127,7 +126,7 @@ final class Reconciliation implements Comparison {
         ReplicaId peer = range.answer().sender();
         List<Divergence.Difference> differences = new ArrayList<>();
         boolean[] isMine = new boolean[1];
-        updates.update(transactions.get(), transaction -> {
+        updates.update(lookup.begin(), transaction -> {
             compare(message, transaction, differences);
             isMine[0] = range.round() > 1 && isToUnite(peer, differences);
             if (!isMine[0]) {
@@ -162,7 +161,7 @@ final class Reconciliation implements Comparison {
 
     private void compare(Message.Row row, Transaction transaction, List<Divergence.Difference> differences) {
         try {
-            ObjectEntry<?, ?, ?> mine = state.find(row.name()).orElse(null);
+            ObjectEntry<?, ?, ?> mine = state.objects().find(row.name()).orElse(null);
             if (mine == null) {
                 mine = state.prepare(row.name(), types.apply(row.type()));
             }
@@ -171,7 +170,7 @@ final class Reconciliation implements Comparison {
                 compare(mine, theirs(row, mine.type()), transaction, differences);
             }
         } catch (CrdtException refusal) {
-            counters.refused(refusal);
+            state.counters().refused(refusal);
         }
     }
 
@@ -182,8 +181,9 @@ final class Reconciliation implements Comparison {
             throw row.incompatible(type);
         }
         ObjectEntry<T, D, C> theirs = prepareTheirs(row.name(), type);
-        Decoded<D> decoded = theirs.decode(row, state.codec(), state.clock().latestAcceptable());
-        state.clock().resumeAfter(decoded.latestTimestamp());
+        Decoded<D> decoded =
+                theirs.decode(row, state.codec(), state.settings().clock().latestAcceptable());
+        state.settings().clock().resumeAfter(decoded.latestTimestamp());
         theirs.join(row, decoded.value(), row.clock());
         return theirs;
     }
@@ -205,7 +205,7 @@ final class Reconciliation implements Comparison {
     private Divergence.Side side(ObjectEntry<?, ?, ?> entry, CausalContext alone) {
         return new Divergence.Side(
                 Explanation.of(entry, state),
-                entry.visibleFingerprint(state.secret()).toString(),
+                entry.visibleFingerprint(state.settings().secret()).toString(),
                 alone);
     }
 

@@ -15,8 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.crdt4j.causality.HybridClock;
-import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -31,7 +29,6 @@ import org.crdt4j.replica.objects.KnownTypes;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ObjectNames;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.Replies;
 import org.crdt4j.replica.protocol.Synchronizer;
@@ -66,60 +63,55 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * any call or message publishes the event. */
 
     private final String name;
-    private final ReplicaLock replicaLock;
-    private final Object lock;
-    private final ReplicaCounters counters = new ReplicaCounters();
-    private final KnownTypes types;
-    private final ReplicaState state;
-    private final Listeners listeners;
-    private final Updates updates;
-    private final RetirementCoordinator retirement;
-    final LiveObjects objects;
-    private final Replies replies;
-    private final Synchronizer synchronizer;
-    private final Reception reception;
-    private final Reconciliation reconciliation;
-    private final Waiters waiters;
-    private final Journal journal;
-    private final LateWrites lateWrites;
     private final InstantSource time;
     private final long retentionMillis;
+    private final Journal journal;
+    private final ReplicaLock replicaLock;
+    private final Object lock;
+    private final ReplicaState state;
+    private final Waiters waiters;
+    private final Listeners listeners;
+    private final Replies replies;
+    private final Updates updates;
+    private final LateWrites lateWrites;
+    final LiveObjects objects;
+    private final RetirementCoordinator retirement;
+    private final Reconciliation reconciliation;
+    private final Synchronizer synchronizer;
+    private final Reception reception;
 
+    /* each part uses only those that are created before it */
     Replica(ReplicaBuilder builder) {
         name = builder.name;
+        time = builder.time;
+        retentionMillis = builder.retention.toMillis();
+
+        /* the state, and what guards, stores and reports it */
         JournalStorage storage = new ApplicationStorage(builder.storage);
         journal = new Journal(storage);
         replicaLock = new ReplicaLock(name, journal, builder.listenerCalls(journal::isForced));
         lock = replicaLock.lock;
-        time = builder.time;
-        retentionMillis = builder.retention.toMillis();
-        HybridClock clock = new HybridClock(builder.time, builder.maxSkew, HybridTimestamp.ZERO);
-        types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         ReplicaId id = Recovery.identity(storage, builder.codec, builder.id, builder.identities);
-        state = new ReplicaState(
-                id,
-                builder.codec,
-                clock,
-                builder.ticker,
-                builder.rules,
-                builder.batchLimits,
-                builder.clusterSecret,
-                this::observe);
+        state = new ReplicaState(id, builder.settings());
         waiters = new Waiters(state, replicaLock);
         listeners = new Listeners(state, lock, replicaLock.calls);
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force);
-        updates = new Updates(state, replicaLock, replies, journal, counters, listeners);
-        retirement = new RetirementCoordinator(
-                state, replicaLock, waiters, updates, journal, counters, time, builder.identities);
+        KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         UnreadableObjects unreadable = new UnreadableObjects(name, state, types);
+
+        /* changes of the application */
+        ObjectLookup lookup = new ObjectLookup(state, lock, unreadable);
+        updates = new Updates(state, replicaLock, replies, journal, listeners);
+        lateWrites = new LateWrites(name, state, updates, lookup);
         RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
-        objects = new LiveObjects(state, replicaLock, updates, listeners, unreadable, rights, this::checkpointIfDue);
-        lateWrites = new LateWrites(name, state, updates, objects::begin);
-        reconciliation =
-                new Reconciliation(state, counters, replies, updates, types::find, objects::begin, replicaLock.calls);
-        synchronizer = new Synchronizer(state, counters, replies, unreadable, reconciliation);
-        reception =
-                new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters, counters);
+        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, lateWrites, journal);
+
+        /* messages of peers */
+        retirement = new RetirementCoordinator(state, replicaLock, waiters, updates, journal, time, builder.identities);
+        reconciliation = new Reconciliation(state, replies, updates, types::find, lookup, replicaLock.calls);
+        synchronizer = new Synchronizer(state, replies, unreadable, reconciliation);
+        reception = new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters);
+
         ReplicaId before = new Recovery(state, synchronizer, unreadable).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);
@@ -167,7 +159,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Set<String> names() {
         synchronized (lock) {
             Set<String> names = new TreeSet<>();
-            state.forEachVisible(entry -> names.add(entry.name()));
+            state.objects().forEachVisible(entry -> names.add(entry.name()));
             return names;
         }
     }
@@ -222,7 +214,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public VersionVector version() {
         synchronized (lock) {
-            return state.shortVersion();
+            return state.received().shortVersion();
         }
     }
 
@@ -248,7 +240,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(
                 () -> {
                     lateWrites.look();
-                    counters.add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
+                    state.counters().add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
                     retirement.followUp();
                     return replies.opening();
                 },
@@ -295,7 +287,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private Iterator<byte[]> whole(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
         lateWrites.look();
-        return replies.whole(state.retirements().complete(seen));
+        return replies.whole(state.received().retirements().complete(seen));
     }
 
     @Override
@@ -377,16 +369,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         }
     }
 
-    private void observe(ObjectEntry<?, ?, ?> entry) {
-        listeners.observe(entry);
-    }
-
-    /* returns whether it was due */
-    private boolean checkpointIfDue() {
-        lateWrites.correct();
-        return journal.advanceIfDue(state, counters, true);
-    }
-
     /**
      * Makes all objects smaller by dropping data that no replica needs any more, such as the tombstones of removed map keys.
      *
@@ -415,7 +397,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         Objects.requireNonNull(gone, "gone");
         replicaLock.changing(() -> {
             retirement.retire(gone);
-            return checkpointIfDue();
+            return objects.finishUpdate();
         });
     }
 
@@ -427,15 +409,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
         synchronized (lock) {
-            return ReplicaStats.of(
-                    counters, state, replicaLock.calls.failures.get(), waiters.count(), journal.hasFailed());
+            return ReplicaStats.of(state, replicaLock.calls.failures.get(), waiters.count(), journal.hasFailed());
         }
     }
 
     /** {@return the objects that cannot be read until a class or type is registered, with what is missing; they are kept and forwarded} */
     public List<Refusal> unreadable() {
         synchronized (lock) {
-            return state.unreadable().values().stream()
+            return state.objects().unreadable().values().stream()
                     .map(entry -> new Refusal(entry.name(), entry.refusal()))
                     .toList();
         }
@@ -476,8 +457,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
-        return replicaLock.reading(
-                () -> state.find(name).filter(ObjectEntry::isUsed).map(entry -> Explanation.of(entry, state)));
+        return replicaLock.reading(() ->
+                state.objects().find(name).filter(ObjectEntry::isUsed).map(entry -> Explanation.of(entry, state)));
     }
 
     /** Closes the storage. Handles can still be read. Closing twice has no effect. */

@@ -13,12 +13,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.objects.ReplicaSettings;
 import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
 
@@ -196,6 +198,11 @@ public final class ReplicaBuilder {
     @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public ReplicaBuilder clusterSecret(long newClusterSecret) {
         return fingerprintKey(newClusterSecret);
+    }
+
+    ReplicaSettings settings() {
+        HybridClock clock = new HybridClock(time, maxSkew, HybridTimestamp.ZERO);
+        return new ReplicaSettings(codec, clock, ticker, rules, batchLimits, clusterSecret);
     }
 
     ListenerCalls listenerCalls(BooleanSupplier isKept) {

@@ -65,15 +65,11 @@ public record ReplicaStats(
     }
 
     /** Returns the current statistics. */
-    static ReplicaStats of(
-            ReplicaCounters counters,
-            ReplicaState state,
-            long listenerFailures,
-            int waiting,
-            boolean hasStorageFailed) {
+    static ReplicaStats of(ReplicaState state, long listenerFailures, int waiting, boolean hasStorageFailed) {
+        ReplicaCounters counters = state.counters();
         long pending = 0;
         long missing = 0;
-        for (OperationObject<?, ?, ?, ?> object : state.operationBased()) {
+        for (OperationObject<?, ?, ?, ?> object : state.objects().operationBased()) {
             if (object.pending() > 0) {
                 pending += object.pending();
                 missing += object.missing().size();
@@ -89,12 +85,12 @@ public record ReplicaStats(
                 counters.get(Metric.SCANS_COMPLETED),
                 counters.get(Metric.DIVERGENCES),
                 counters.get(Metric.COLLECTED),
-                refused(counters, state.withheld(), hasStorageFailed),
+                refused(counters, state.objects().withheld(), hasStorageFailed),
                 listenerFailures,
                 pending,
                 missing,
                 waiting,
-                state.atomicEvents().all().size(),
+                state.history().atomic().all().size(),
                 counters.get(Metric.IDENTITIES),
                 counters.behind(state.version()));
     }

@@ -14,7 +14,6 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.Retirements;
 import org.crdt4j.set.Elements;
@@ -38,7 +37,6 @@ final class RetirementCoordinator {
     private final ReplicaState state;
     private final Updates updates;
     private final Journal journal;
-    private final ReplicaCounters counters;
     private final InstantSource time;
     private final Supplier<ReplicaId> identities;
     private final Succession succession;
@@ -56,17 +54,15 @@ final class RetirementCoordinator {
             Waiters waiters,
             Updates updates,
             Journal journal,
-            ReplicaCounters counters,
             InstantSource time,
             Supplier<ReplicaId> identities) {
         this.state = state;
         this.updates = updates;
         this.journal = journal;
-        this.counters = counters;
         this.time = time;
         this.identities = identities;
-        this.succession = new Succession(
-                state, replicaLock, waiters, counters, updates, this::goOnAs, identities, journal.keepsNothing());
+        this.succession =
+                new Succession(state, replicaLock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
     }
 
     Succession succession() {
@@ -76,10 +72,10 @@ final class RetirementCoordinator {
     /** Must be called after recovery, with the identity that the storage had, and whether that one is gone if it is not this one. */
     void opened(@Nullable ReplicaId before, boolean isGone) {
         state.visibility().publish(); // the content of the snapshot is complete
-        lastEventAtFirst = state.lastEvent();
+        lastEventAtFirst = state.identity().lastEvent();
         renewIfRetired();
         predecessor = isGone && !state.id().equals(before) ? before : null;
-        if (state.id().equals(before) && state.mark().openings() > 0) {
+        if (state.id().equals(before) && state.identity().openings() > 0) {
             state.unconfirmed.begin(updates::hasSinks);
         }
     }
@@ -93,7 +89,7 @@ final class RetirementCoordinator {
     void leaveIdentity(DuplicateReplicaException duplicate) {
         if (state.unconfirmed.exist()) {
             moveEvents();
-        } else if (state.lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
+        } else if (state.identity().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
             pausedUntil = time.millis() + PAUSE_MILLIS;
             become(farIncarnation());
         } else {
@@ -105,8 +101,8 @@ final class RetirementCoordinator {
         ReplicaId before = state.id();
         state.unconfirmed.moveTo(farIncarnation());
         journal.replaceAll(state);
-        counters.add(Metric.DIVERGENCES);
-        counters.add(Metric.IDENTITIES);
+        state.counters().add(Metric.DIVERGENCES);
+        state.counters().add(Metric.IDENTITIES);
         LOGGER.log(
                 Level.WARNING,
                 "the storage of replica {0} is an earlier state, such as a restored backup: peers know later events."
@@ -136,30 +132,32 @@ final class RetirementCoordinator {
 
     private void retireOne(ReplicaId origin) {
         VersionVector version = state.version();
-        if (state.shortVersion().get(origin) > 0) {
+        if (state.received().shortVersion().get(origin) > 0) {
             ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry = entry();
-            var retirement = new Retirements.Retirement(origin, version.get(origin), state.id(), state.lastEvent() + 1);
+            var retirement = new Retirements.Retirement(
+                    origin, version.get(origin), state.id(), state.identity().lastEvent() + 1);
             state.visibility().close(entry);
             updates.recordForAnswers(entry, entry.crdt().add(retirement.toText()));
         }
     }
 
     private ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry() {
-        return state.find(Retirements.OBJECT)
+        return state.objects()
+                .find(Retirements.OBJECT)
                 .map(present -> present.as(GrowOnlySet.<String>type()))
                 .orElseGet(() -> state.prepare(Retirements.OBJECT, GrowOnlySet.<String>type()));
     }
 
     /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
     void followUp() {
-        VersionVector version = state.shortVersion();
-        warnIfMany(version.size() + state.retirements().size());
+        VersionVector version = state.received().shortVersion();
+        warnIfMany(version.size() + state.received().retirements().size());
         List<ReplicaId> again = version.origins().stream()
-                .filter(origin -> state.retirements().isOutdated(origin, state.id(), version.get(origin)))
+                .filter(origin -> state.received().retirements().isOutdated(origin, state.id(), version.get(origin)))
                 .toList();
         again.forEach(this::retireOne);
         ReplicaId gone = predecessor;
-        VersionVector peerVersion = counters.peerVersion();
+        VersionVector peerVersion = state.counters().peerVersion();
         if (gone != null && !peerVersion.isEmpty() && state.version().covers(peerVersion)) {
             predecessor = null;
             retire(gone);
@@ -185,7 +183,8 @@ final class RetirementCoordinator {
      * final event number, which no other replica knows for certain. */
     void renewIfRetired() {
         ReplicaId before = state.id();
-        if (state.retirements().contains(before) && state.retirements().isCovered(before, state.version())) {
+        if (state.received().retirements().contains(before)
+                && state.received().retirements().isCovered(before, state.version())) {
             become(nextIncarnation());
             retireOne(before);
         }
@@ -209,7 +208,7 @@ final class RetirementCoordinator {
     /* the identity is stored before any event uses it */
     private void become(ReplicaId next) {
         ReplicaId before = state.id();
-        long lastEvent = state.lastEvent();
+        long lastEvent = state.identity().lastEvent();
         state.become(next, 0);
         try {
             journal.beginAnew(state);
@@ -218,7 +217,7 @@ final class RetirementCoordinator {
             throw refusal;
         }
         lastEventAtFirst = 0;
-        counters.add(Metric.IDENTITIES);
+        state.counters().add(Metric.IDENTITIES);
         LOGGER.log(
                 Level.WARNING,
                 "replica {0} goes on as {1}, with all its data: it was retired, or another replica has its identity",

@@ -187,7 +187,7 @@ final class RightsRequests {
     private void answer(Request request) {
         BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
         boolean isLate = time.millis() - HybridClock.DEFAULT_MAX_SKEW.toMillis() > request.until;
-        if (given.signum() <= 0 || isLate || state.retirements().contains(request.taker)) {
+        if (given.signum() <= 0 || isLate || state.received().retirements().contains(request.taker)) {
             return;
         }
         counter(request.counter)
@@ -203,13 +203,15 @@ final class RightsRequests {
     }
 
     private Optional<ObjectEntry<BoundedCounter, Rights, ValueChange<BigInteger>>> counter(String name) {
-        return state.find(name)
+        return state.objects()
+                .find(name)
                 .filter(entry -> entry.type().equals(BoundedCounter.type()))
                 .map(entry -> entry.as(BoundedCounter.type()));
     }
 
     private Set<?> elements() {
-        return state.find(OBJECT)
+        return state.objects()
+                .find(OBJECT)
                 .map(entry -> entry.hold(Crdt::value))
                 .filter(Collection.class::isInstance)
                 .map(elements -> new HashSet<Object>((Collection<?>) elements))
@@ -217,7 +219,8 @@ final class RightsRequests {
     }
 
     private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> requests() {
-        return state.find(OBJECT)
+        return state.objects()
+                .find(OBJECT)
                 .map(present -> present.as(AddWinsSet.<String>type()))
                 .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
     }

@@ -21,7 +21,6 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +62,6 @@ public final class Succession {
     private final ReplicaState state;
     private final ReplicaLock replicaLock;
     private final Waiters waiters;
-    private final ReplicaCounters counters;
     private final Updates updates;
     private final ObjLongConsumer<ReplicaId> goOnAs;
     private final Supplier<ReplicaId> identities;
@@ -89,7 +87,6 @@ public final class Succession {
             ReplicaState state,
             ReplicaLock replicaLock,
             Waiters waiters,
-            ReplicaCounters counters,
             Updates updates,
             ObjLongConsumer<ReplicaId> goOnAs,
             Supplier<ReplicaId> identities,
@@ -97,7 +94,6 @@ public final class Succession {
         this.state = state;
         this.replicaLock = replicaLock;
         this.waiters = waiters;
-        this.counters = counters;
         this.updates = updates;
         this.goOnAs = goOnAs;
         this.identities = identities;
@@ -162,7 +158,8 @@ public final class Succession {
         Objects.requireNonNull(heir, "heir");
         return replicaLock.changing(() -> {
             List<Turn> turns = turns();
-            boolean hasNothing = state.lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
+            boolean hasNothing =
+                    state.identity().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
             if (!takesPart || hasNothing || isMine(heir, turns)) {
                 return false;
             }
@@ -239,7 +236,7 @@ public final class Succession {
     /** After a message, passes an identity on or adopts one, if that has become possible. Callers hold the lock. */
     void look() {
         takeOver();
-        if (!newcomers.isEmpty() && state.lastEvent() > 0) {
+        if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
             newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));
         }
     }
@@ -265,14 +262,14 @@ public final class Succession {
     /* an identity that was retired in the meantime is useless */
     private void replace(AddWinsSet<String> set, Turn before, Turn after) {
         set.remove(before.toText());
-        if (!state.retirements().contains(after.identity)) {
+        if (!state.received().retirements().contains(after.identity)) {
             set.add(after.toText());
         }
     }
 
     /* adopts an identity that was given to this replica, if it has not used its own yet */
     private void takeOver() {
-        if (!takesPart || state.lastEvent() > 0) {
+        if (!takesPart || state.identity().lastEvent() > 0) {
             return;
         }
         List<Turn> turns = turns();
@@ -283,7 +280,7 @@ public final class Succession {
             name = state.id();
             unused.add(name);
             goOnAs.accept(turn.identity, state.received().contiguous(turn.identity));
-            state.beginLife(turn.lives);
+            state.identity().beginLife(turn.lives);
             livesBefore = turn.lives;
             if (turn.waits()) {
                 updates.update(entry(), set -> putDown(set, turns));
@@ -305,24 +302,24 @@ public final class Succession {
         return replicaLock.changing(() -> {
             long last = state.received().contiguous(identity);
             if (!takesPart
-                    || state.lastEvent() > 0
+                    || state.identity().lastEvent() > 0
                     || state.received().max(identity) > last
-                    || state.retirements().contains(identity)
-                    || !state.earlyEvents().isEmpty()
+                    || state.received().retirements().contains(identity)
+                    || !state.history().early().isEmpty()
                     || isAnyOperationPending()) {
                 return false;
             }
             name = state.id();
             unused.add(name);
             goOnAs.accept(identity, last);
-            state.beginLife(life);
+            state.identity().beginLife(life);
             livesBefore = life;
             return true;
         });
     }
 
     private boolean isAnyOperationPending() {
-        return state.operationBased().stream().anyMatch(object -> object.pending() > 0);
+        return state.objects().operationBased().stream().anyMatch(object -> object.pending() > 0);
     }
 
     /**
@@ -334,11 +331,11 @@ public final class Succession {
      * @throws InterruptedException if the thread was interrupted
      */
     public boolean await(Duration timeout) throws InterruptedException {
-        long start = state.monotonicNanos();
-        if (!waiters.await(counters.peerVersion(), timeout)) {
+        long start = state.settings().monotonicNanos();
+        if (!waiters.await(state.counters().peerVersion(), timeout)) {
             return false;
         }
-        long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.monotonicNanos() - start);
+        long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.settings().monotonicNanos() - start);
         synchronized (replicaLock.lock) {
             for (left = Math.min(left, LONGEST_WAIT_NANOS); left > 0 && isExpecting(); left -= ONE_WAIT_NANOS) {
                 TimeUnit.NANOSECONDS.timedWait(replicaLock.lock, ONE_WAIT_NANOS);
@@ -349,15 +346,16 @@ public final class Succession {
 
     private boolean isExpecting() {
         return takesPart
-                && state.lastEvent() == 0
+                && state.identity().lastEvent() == 0
                 && turns().stream()
-                        .anyMatch(turn -> turn.waits() && !state.retirements().contains(turn.identity));
+                        .anyMatch(turn ->
+                                turn.waits() && !state.received().retirements().contains(turn.identity));
     }
 
     /* whether this replica may use the identity or give it away */
     private boolean isFree(Turn turn, List<Turn> turns) {
         return !turn.identity.equals(state.id())
-                && !state.retirements().contains(turn.identity)
+                && !state.received().retirements().contains(turn.identity)
                 && isMine(turn.owner, turns)
                 && isComplete(turn.identity);
     }
@@ -390,7 +388,7 @@ public final class Succession {
     }
 
     private List<Turn> turns() {
-        ObjectEntry<?, ?, ?> entry = state.find(OBJECT).orElse(null);
+        ObjectEntry<?, ?, ?> entry = state.objects().find(OBJECT).orElse(null);
         if (entry == null) {
             return List.of();
         }
@@ -408,7 +406,8 @@ public final class Succession {
     }
 
     private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> entry() {
-        return state.find(OBJECT)
+        return state.objects()
+                .find(OBJECT)
                 .map(present -> present.as(AddWinsSet.<String>type()))
                 .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
     }

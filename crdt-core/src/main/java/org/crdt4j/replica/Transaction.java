@@ -33,7 +33,7 @@ public final class Transaction implements ReplicaObjects {
     private final ReplicaState state;
     private final Object lock;
     private final Admission admission;
-    private final EntryFinder entries;
+    private final ObjectLookup entries;
     private final Consumer<String> names;
     private final Map<String, Change<?, ?, ?>> changes = new LinkedHashMap<>();
     private final Access access = new Access();
@@ -41,18 +41,10 @@ public final class Transaction implements ReplicaObjects {
     private boolean over;
     private boolean hasNewTypes;
 
-    /** Finds an object, or prepares a new one. */
-    interface EntryFinder {
-        <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(String object, CrdtType<T, D, C> type);
-
-        /** Records a type that is used. Returns whether objects may have become readable. */
-        boolean isNewTo(CrdtType<?, ?, ?> type);
-    }
-
-    Transaction(ReplicaState state, Object lock, Admission admission, EntryFinder entries, Consumer<String> names) {
+    Transaction(ReplicaState state, Object lock, ObjectLookup entries, Consumer<String> names) {
         this.state = state;
         this.lock = lock;
-        this.admission = admission;
+        this.admission = entries.admission("");
         this.entries = entries;
         this.names = names;
     }
@@ -166,11 +158,11 @@ public final class Transaction implements ReplicaObjects {
                     "other objects are read-only inside read(...) and update(...): make the calls one after the other");
         }
         mutating = true;
-        state.setUpdating(true);
+        state.identity().setUpdating(true);
         try {
             mutation.run();
         } finally {
-            state.setUpdating(false);
+            state.identity().setUpdating(false);
             mutating = false;
         }
     }
@@ -195,13 +187,13 @@ public final class Transaction implements ReplicaObjects {
     private <R> R reading(Supplier<R> query) {
         checkGoingOn();
         boolean within = mutating;
-        boolean updating = state.isUpdating();
+        boolean updating = state.identity().isUpdating();
         mutating = true;
-        state.setUpdating(false);
+        state.identity().setUpdating(false);
         try {
             return query.get();
         } finally {
-            state.setUpdating(updating);
+            state.identity().setUpdating(updating);
             mutating = within;
         }
     }

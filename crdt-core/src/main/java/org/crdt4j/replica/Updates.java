@@ -21,7 +21,6 @@ import org.crdt4j.replica.objects.DotlessEntry;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectContext;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.Replies;
 import org.jspecify.annotations.Nullable;
@@ -40,23 +39,15 @@ final class Updates {
     private final ReplicaLock replicaLock;
     private final Replies replies;
     private final Journal journal;
-    private final ReplicaCounters counters;
     private final Listeners listeners;
     private final Sinks<LocalEvent> sinks;
     private final LargeUpdates large;
 
-    Updates(
-            ReplicaState state,
-            ReplicaLock replicaLock,
-            Replies replies,
-            Journal journal,
-            ReplicaCounters counters,
-            Listeners listeners) {
+    Updates(ReplicaState state, ReplicaLock replicaLock, Replies replies, Journal journal, Listeners listeners) {
         this.state = state;
         this.replicaLock = replicaLock;
         this.replies = replies;
         this.journal = journal;
-        this.counters = counters;
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
         large = new LargeUpdates(state, journal);
@@ -138,7 +129,7 @@ final class Updates {
         try {
             return mutator.change(step.entry.crdt());
         } catch (RuntimeException | Error failure) {
-            if (state.lastEvent() > step.eventBefore) {
+            if (state.identity().lastEvent() > step.eventBefore) {
                 record(step, step.entry.crdt().deltaSince(state.version()));
             }
             throw failure;
@@ -158,14 +149,14 @@ final class Updates {
     private void begin(ObjectEntry<?, ?, ?> entry) {
         replicaLock.setBusy(true);
         state.visibility().close(entry);
-        state.setUpdating(true);
+        state.identity().setUpdating(true);
         listeners.changesAreLocal(true);
     }
 
     private void end() {
         listeners.changesAreLocal(false);
         state.visibility().publish();
-        state.setUpdating(false);
+        state.identity().setUpdating(false);
         replicaLock.setBusy(false);
     }
 
@@ -173,7 +164,7 @@ final class Updates {
     private final class Step<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
         final ObjectEntry<T, D, C> entry;
-        final long eventBefore = state.lastEvent();
+        final long eventBefore = state.identity().lastEvent();
         final long clockBefore;
         final @Nullable D stateBefore;
 
@@ -184,17 +175,17 @@ final class Updates {
         }
 
         boolean isNothing(D delta) {
-            return state.lastEvent() == eventBefore && delta.isBottom();
+            return state.identity().lastEvent() == eventBefore && delta.isBottom();
         }
 
         /** Returns the origin's previous event on this object. One that was dropped with the object is at or below the floor. */
         long previous() {
-            return Math.max(clockBefore, state.floor().get(state.id()));
+            return Math.max(clockBefore, state.received().floor().get(state.id()));
         }
 
         /** Returns the last number of the event, whether the mutators have allocated numbers or not. */
         long last() {
-            return Math.max(state.lastEvent(), eventBefore + 1);
+            return Math.max(state.identity().lastEvent(), eventBefore + 1);
         }
     }
 
@@ -207,7 +198,8 @@ final class Updates {
                 || !isShort(entry.name(), entry.type().name(), SHORT_CONTENT)) {
             return false;
         }
-        state.recentEvents()
+        state.history()
+                .recent()
                 .add(new UnwrittenEvent<>(
                         state.id(),
                         step.eventBefore + 1,
@@ -218,7 +210,7 @@ final class Updates {
                         delta,
                         state.codec().plain()));
         state.recordLocal(entry, delta, step.eventBefore, step.clockBefore);
-        counters.add(Metric.LOCAL_EVENTS);
+        state.counters().add(Metric.LOCAL_EVENTS);
         listeners.flush();
         return true;
     }
@@ -255,7 +247,7 @@ final class Updates {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
         large.keep(step.entry, delta, step.clockBefore);
-        counters.add(Metric.LOCAL_EVENTS);
+        state.counters().add(Metric.LOCAL_EVENTS);
         tell(step.eventBefore + 1, () -> replies.digest(false), false);
     }
 
@@ -313,7 +305,7 @@ final class Updates {
     }
 
     private void announce(Announcement push) {
-        state.recentEvents().add(push.event);
+        state.history().recent().add(push.event);
         tell(push.event.first(), push, true);
     }
 
@@ -321,12 +313,12 @@ final class Updates {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
         journal.append(push);
-        counters.add(Metric.LOCAL_EVENTS);
+        state.counters().add(Metric.LOCAL_EVENTS);
     }
 
     private void tell(long first, Supplier<byte[]> message, boolean isWhole) {
         if (hasSinks()) {
-            sinks.tell(new LocalEvent(state.id(), first, state.lastEvent(), message.get(), isWhole));
+            sinks.tell(new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), isWhole));
         }
         listeners.flush();
     }
@@ -336,13 +328,13 @@ final class Updates {
         Step<T, D, C> step = new Step<>(entry);
         Announcement push = push(step, delta);
         keep(step, delta, push);
-        boolean isWhole = !state.rules().retiresByAnswersOnly();
+        boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
         tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
     }
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
     void update(Transaction transaction, Consumer<? super Transaction> changes) {
-        long eventBefore = state.lastEvent();
+        long eventBefore = state.identity().lastEvent();
         boolean made = false;
         replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
@@ -353,14 +345,14 @@ final class Updates {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push);
                 made = true;
-                counters.add(Metric.LOCAL_EVENTS);
+                state.counters().add(Metric.LOCAL_EVENTS);
                 complete(parts, push.event);
                 state.visibility().publish();
                 announce(push);
             }
         } finally {
             if (!made) {
-                state.forgetEventsAfter(eventBefore);
+                state.identity().forgetEventsAfter(eventBefore);
             }
             state.visibility().publish();
             transaction.end();
@@ -374,8 +366,9 @@ final class Updates {
 
         Message.Part message(ReplicaState state) {
             /* an earlier event may have been dropped with the object; it is then at or below the floor */
-            long previous =
-                    Math.max(entry.clock().contiguous(state.id()), state.floor().get(state.id()));
+            long previous = Math.max(
+                    entry.clock().contiguous(state.id()),
+                    state.received().floor().get(state.id()));
             byte[] content = state.codec().plain().encode(entry.type().format(), delta);
             return new Message.Part(previous, last, Message.Row.fresh(entry.name(), entry.type(), content));
         }
@@ -400,7 +393,9 @@ final class Updates {
         if (minted > eventBefore) {
             return Optional.of(new Part<>(change.entry, delta, minted));
         }
-        return delta.isBottom() ? Optional.empty() : Optional.of(new Part<>(change.entry, delta, state.nextEvent()));
+        return delta.isBottom()
+                ? Optional.empty()
+                : Optional.of(new Part<>(change.entry, delta, state.identity().nextEvent()));
     }
 
     private Message.Fresh message(List<Part<?, ?, ?>> parts, long eventBefore) {
@@ -408,15 +403,17 @@ final class Updates {
                 parts.stream().map(part -> part.message(state)).toList();
         Message.Part only = messages.get(0);
         return messages.size() == 1
-                ? new Message.Push(state.id(), eventBefore + 1, state.lastEvent(), only.previous(), only.row())
-                : new Message.AtomicPush(state.id(), eventBefore + 1, state.lastEvent(), messages);
+                ? new Message.Push(
+                        state.id(), eventBefore + 1, state.identity().lastEvent(), only.previous(), only.row())
+                : new Message.AtomicPush(
+                        state.id(), eventBefore + 1, state.identity().lastEvent(), messages);
     }
 
     private void complete(List<Part<?, ?, ?>> parts, Message.Fresh message) {
         parts.forEach(part -> part.apply(state));
-        state.received().fill(state.id(), state.lastEvent());
+        state.received().fill(state.id(), state.identity().lastEvent());
         if (message instanceof Message.AtomicPush push) {
-            state.atomicEvents().add(push.event());
+            state.history().atomic().add(push.event());
         }
     }
 }

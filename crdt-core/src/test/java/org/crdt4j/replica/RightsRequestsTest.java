@@ -67,7 +67,8 @@ final class RightsRequestsTest {
         assertEquals(events, us.stats().localEvents(), "a request is answered once");
         assertEquals(List.of("other", "stock of tea"), List.copyOf(us.names()));
         assertEquals(
-                Set.of(), eu.state().find(RightsRequests.OBJECT).orElseThrow().hold(Crdt::value));
+                Set.of(),
+                eu.state().objects().find(RightsRequests.OBJECT).orElseThrow().hold(Crdt::value));
     }
 
     @Test

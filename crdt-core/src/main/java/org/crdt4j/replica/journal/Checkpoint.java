@@ -68,8 +68,8 @@ public final class Checkpoint {
     Checkpoint(ReplicaState state) {
         this.state = state;
         this.codec = state.codec();
-        this.partCodec = state.batchLimits().partCodec(codec);
-        state.assemblies().pieces(codec).forEach(this::addPieces);
+        this.partCodec = state.settings().batchLimits().partCodec(codec);
+        state.objects().assemblies().pieces(codec).forEach(this::addPieces);
         portion.put(HEAD, codec.encode(Recovery.HEAD, new Recovery.Head(state.id(), state.mark())));
     }
 
@@ -103,7 +103,7 @@ public final class Checkpoint {
 
     /** Returns the next portion: the queued records, and at least twice as many bytes of objects, so that the snapshot outpaces new records. */
     List<byte[]> next() {
-        long full = portion.size() + Math.max(state.batchLimits().rowBytes(), 2L * portion.size());
+        long full = portion.size() + Math.max(state.settings().batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
                 state.objects().between(next, "").iterator();
         while (large != null || !pieces.isEmpty() || entries.hasNext()) {
@@ -204,8 +204,9 @@ public final class Checkpoint {
         Iterator<Message.Row> rows = entry.pieces(
                 VersionVector.empty(),
                 codec,
-                failure -> failures.add(() -> state.withheld().add(entry, failure)));
-        addPieces(new PieceStream(entry, state.nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
+                failure -> failures.add(() -> state.objects().withheld().add(entry, failure)));
+        addPieces(new PieceStream(
+                entry, state.identity().nextAnswer(), VersionVector.empty(), entry.floor(), rows, () -> null));
     }
 
     /* records the failures of values that a thread without the lock has left out */
@@ -217,13 +218,16 @@ public final class Checkpoint {
     }
 
     private void putEnd() {
-        List<AtomicEvents.Event> events = List.copyOf(state.atomicEvents().all());
+        List<AtomicEvents.Event> events = List.copyOf(state.history().atomic().all());
         portion.put(
                 END,
                 codec.encode(
                         Recovery.END,
                         new Recovery.End(
-                                objects, state.floor(), state.received().emptiedBy(), events)));
+                                objects,
+                                state.received().floor(),
+                                state.received().emptiedBy(),
+                                events)));
         complete = true;
     }
 

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
@@ -180,13 +179,13 @@ public final class Journal {
      *
      * @param isPatient whether to leave that to a later change if the storage is busy
      */
-    public boolean advanceIfDue(ReplicaState state, ReplicaCounters counters, boolean isPatient) {
+    public boolean advanceIfDue(ReplicaState state, boolean isPatient) {
         boolean due = isDue();
         if (due && isStorageReady(isPatient)) {
             try {
                 advance(state);
             } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
-                counters.refused(refusal);
+                state.counters().refused(refusal);
             }
         }
         return due;

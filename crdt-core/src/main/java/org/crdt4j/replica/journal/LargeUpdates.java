@@ -72,7 +72,7 @@ public final class LargeUpdates {
         VersionVector before = seenBefore(entry, clockBefore);
         return new PieceStream(
                 entry,
-                state.nextAnswer(),
+                state.identity().nextAnswer(),
                 state.version(),
                 entry.floor(),
                 entry instanceof DotlessEntry<T, D, C> dotless

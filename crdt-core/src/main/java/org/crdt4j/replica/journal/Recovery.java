@@ -197,7 +197,7 @@ public final class Recovery {
         List<byte[]> newClasses =
                 storage.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
         if (mine) {
-            state.reopen();
+            state.identity().reopen();
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
             newClasses.forEach(record -> journal.append(() -> record));
         } else {
@@ -227,7 +227,7 @@ public final class Recovery {
             }
         });
         unreadable.restored();
-        state.assemblies().clear(); // incomplete rows are requested again
+        state.objects().assemblies().clear(); // incomplete rows are requested again
         journal.resume(stored.bytes(), recordBytes[0]);
         return before;
     }
@@ -264,9 +264,9 @@ public final class Recovery {
         }
         restore(head.mark, mine);
         meanwhile.forEach(record -> restoreRecord(record, mine, fieldOrders));
-        state.raiseFloor(state.floor().join(end.floor));
+        state.received().raiseFloor(state.received().floor().join(end.floor));
         state.received().emptiedBy(end.emptiedBy);
-        end.events.forEach(state.atomicEvents()::add);
+        end.events.forEach(state.history().atomic()::add);
         state.visibility().publish();
         return head.id;
     }
@@ -285,9 +285,9 @@ public final class Recovery {
     private void restoreRecord(byte[] record, boolean mine, FieldOrders fieldOrders) {
         Message message = state.codec().decode(MessageFormat.INSTANCE, record);
         if (message instanceof Message.Mark mark) {
-            if (mine && mark.lastEvent() != state.lastEvent()) {
-                throw WireInput.corrupt(
-                        "own event " + mark.lastEvent() + " was made, the last one here is " + state.lastEvent());
+            if (mine && mark.lastEvent() != state.identity().lastEvent()) {
+                throw WireInput.corrupt("own event " + mark.lastEvent() + " was made, the last one here is "
+                        + state.identity().lastEvent());
             }
             restore(mark, mine);
         } else if (!fieldOrders.restore(message, state.codec())) {
@@ -315,7 +315,7 @@ public final class Recovery {
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void restoreRow(ObjectEntry<T, D, C> entry, Message.Row row) {
         Decoded<D> decoded = entry.decode(row, state.codec(), HybridTimestamp.MAX);
-        state.clock().resumeAfter(decoded.latestTimestamp());
+        state.settings().clock().resumeAfter(decoded.latestTimestamp());
         VersionVector before = entry.clock().vector();
         state.add(entry);
         entry.join(row, decoded.value(), row.clock());

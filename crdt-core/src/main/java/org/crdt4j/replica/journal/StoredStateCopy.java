@@ -47,11 +47,13 @@ public final class StoredStateCopy {
             int objects = codec.decode(Recovery.END, last.part()).objects();
             storage.readRecords(record -> put(Checkpoint.RECORD, record(record)));
             put(Checkpoint.RECORD, MessageFormat.INSTANCE, state.mark());
-            List<AtomicEvents.Event> events = List.copyOf(state.atomicEvents().all());
+            List<AtomicEvents.Event> events =
+                    List.copyOf(state.history().atomic().all());
             put(
                     Checkpoint.END,
                     Recovery.END,
-                    new Recovery.End(objects, state.floor(), state.received().emptiedBy(), events));
+                    new Recovery.End(
+                            objects, state.received().floor(), state.received().emptiedBy(), events));
         }
         return bytes;
     }

@@ -49,13 +49,13 @@ public class ObjectContext implements ReplicaContext {
 
     @Override
     public DotCover seen() {
-        DotCover seen = state.rules().receiverSaw(objectClock, state.received());
+        DotCover seen = state.settings().rules().receiverSaw(objectClock, state.received());
         VersionVector uncovered = floor;
         return uncovered == null ? seen : uncovered.or(seen);
     }
 
     final BatchLimits batchLimits() {
-        return state.batchLimits();
+        return state.settings().batchLimits();
     }
 
     /** Returns the events that are reflected on the object although neither its clock nor the version covers them; usually empty. */
@@ -85,26 +85,26 @@ public class ObjectContext implements ReplicaContext {
 
     @Override
     public long nextEvent() {
-        return state.nextEvents(objectClock, 1);
+        return state.identity().nextEvents(objectClock, 1);
     }
 
     @Override
     public long nextEvents(int count) {
-        return state.nextEvents(objectClock, count);
+        return state.identity().nextEvents(objectClock, count);
     }
 
     @Override
     public HybridTimestamp nextTimestamp(HybridTimestamp after) {
-        return state.clock().nextAfter(after);
+        return state.settings().clock().nextAfter(after);
     }
 
     @Override
     public long nextTime(long after) {
-        return state.clock().nextAfter(after);
+        return state.settings().clock().nextAfter(after);
     }
 
     @Override
     public long monotonicNanos() {
-        return state.monotonicNanos();
+        return state.settings().monotonicNanos();
     }
 }

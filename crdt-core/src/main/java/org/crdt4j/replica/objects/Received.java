@@ -17,7 +17,10 @@ public final class Received implements DotCover {
      * in constant time for any number of retired replicas. The short form is only recomputed for a retirement that is new or not covered yet. */
 
     private MutableCausalContext events = new MutableCausalContext();
-    private final Retirements retirements;
+    private final Retirements retirements = new Retirements();
+
+    /* covers the events of the objects that were dropped */
+    private VersionVector floor = VersionVector.empty();
 
     /* the origins with an event beyond the version */
     private final Set<ReplicaId> gaps = new HashSet<>();
@@ -38,8 +41,19 @@ public final class Received implements DotCover {
     /* whether the short version stays correct when events are added: all entries that it leaves out follow from the others */
     private boolean isSteady;
 
-    public Received(Retirements retirements) {
-        this.retirements = retirements;
+    Received() {}
+
+    public Retirements retirements() {
+        return retirements;
+    }
+
+    /** Returns the events that are no longer in the change index. A peer whose version does not cover them needs a scan. */
+    public VersionVector floor() {
+        return floor;
+    }
+
+    public void raiseFloor(VersionVector newFloor) {
+        floor = newFloor;
     }
 
     @Override
@@ -127,7 +141,7 @@ public final class Received implements DotCover {
         emptiedBy = emptiedBy().join(seen);
     }
 
-    VersionVector version() {
+    public VersionVector version() {
         VersionVector present = version;
         if (present == null) {
             present = events.vector();
@@ -137,7 +151,7 @@ public final class Received implements DotCover {
     }
 
     /** Returns the version for peers, without the entries that follow from the others. */
-    VersionVector shortVersion() {
+    public VersionVector shortVersion() {
         if (isSteady && shortenedBy == retirements.size()) {
             for (ReplicaId origin : raised) {
                 long event = events.contiguous(origin);

@@ -65,7 +65,7 @@ public final class UnconfirmedEvents {
      * @param isPushing whether an event that is made now is pushed
      */
     public void begin(BooleanSupplier isPushing) {
-        Dot next = new Dot(state.id(), state.lastEvent() + 1);
+        Dot next = new Dot(state.id(), state.identity().lastEvent() + 1);
         first = next;
         state.visibility().watch(entry -> {
             isFirstSent |= isPushing.getAsBoolean() && !state.received().covers(next);
@@ -98,7 +98,7 @@ public final class UnconfirmedEvents {
             return entry.content();
         }
         int count = entry instanceof DottedEntry<?, ?, ?> dotted
-                ? DotLimit.count(state.batchLimits().partDots(), dotted::forEachVisibleDot)
+                ? DotLimit.count(state.settings().batchLimits().partDots(), dotted::forEachVisibleDot)
                 : -1;
         if (count < 0 || dots + count > MOST_DOTS) {
             return null;
@@ -152,12 +152,12 @@ public final class UnconfirmedEvents {
 
     /** Returns the numbers of the events, if they {@link #exist}. */
     CausalContext numbers() {
-        return events(state.id(), first(), state.lastEvent());
+        return events(state.id(), first(), state.identity().lastEvent());
     }
 
     /** Whether there are events that can still be moved to another identity. */
     public boolean exist() {
-        return first != null && state.lastEvent() >= first.counter();
+        return first != null && state.identity().lastEvent() >= first.counter();
     }
 
     /**
@@ -176,18 +176,18 @@ public final class UnconfirmedEvents {
                 renamed.put(before.entry, renamed(before.entry, before, new Renaming(from, next)));
             }
         }
-        long last = state.lastEvent();
+        long last = state.identity().lastEvent();
         end();
         state.received().forget(events(old, from.counter(), last));
         state.received().fill(next, last);
         renamed.forEach((before, after) -> {
-            state.index().remove(old, before.clock().contiguous(old));
+            state.history().index().remove(old, before.clock().contiguous(old));
             state.replace(before, after);
         });
-        state.recentEvents().clear();
-        for (AtomicEvents.Event event : List.copyOf(state.atomicEvents().all())) {
+        state.history().recent().clear();
+        for (AtomicEvents.Event event : List.copyOf(state.history().atomic().all())) {
             if (event.origin().equals(old) && event.last() >= from.counter()) {
-                state.atomicEvents().rename(event, next);
+                state.history().atomic().rename(event, next);
             }
         }
         state.become(next, last);

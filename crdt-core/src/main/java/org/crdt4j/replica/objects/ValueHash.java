@@ -49,8 +49,8 @@ public final class ValueHash {
 
     /** Creates the fingerprint of no object. The caller holds the replica's lock. */
     public ValueHash(ReplicaState state) {
-        state.visibleFingerprint(); // finds out which objects are empty
-        this.secret = state.secret();
+        state.objects().fingerprints().ofVisible(); // finds out which objects are empty
+        this.secret = state.settings().secret();
     }
 
     /** Adds an object, unless it is large, or its value depends on more than its events. */

@@ -43,14 +43,14 @@ abstract class Answer implements Iterator<byte[]> {
     }
 
     void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
-        state.withheld().add(entry, failure);
+        state.objects().withheld().add(entry, failure);
     }
 
     /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
-        unfinished = unfinished == null ? state.nextAnswer() : unfinished;
+        unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
         ready.addAll(messages.missingAt(
-                peerSaw, unfinished, state::nextAnswer, event -> UnreadableObjects.alone(event, state)));
+                peerSaw, unfinished, state.identity()::nextAnswer, event -> UnreadableObjects.alone(event, state)));
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {
@@ -91,7 +91,8 @@ abstract class Answer implements Iterator<byte[]> {
 
     /* a placeholder for a message that could not be created, if nothing else is left to send */
     private Message nothing() {
-        return new Message.Rows(state.nextAnswer(), 0, state.shortVersion(), List.of());
+        return new Message.Rows(
+                state.identity().nextAnswer(), 0, state.received().shortVersion(), List.of());
     }
 
     private @Nullable Message outlineOrNext() {

@@ -9,7 +9,6 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.ValueHash;
 
@@ -23,13 +22,11 @@ final class Audit {
     private static final int ENOUGH = 20_000;
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private final Replies replies;
     private String low = "";
 
-    Audit(ReplicaState state, ReplicaCounters counters, Replies replies) {
+    Audit(ReplicaState state, Replies replies) {
         this.state = state;
-        this.counters = counters;
         this.replies = replies;
     }
 
@@ -51,8 +48,8 @@ final class Audit {
             }
             hash.add(entry);
         }
-        VersionVector header = ProtocolLevel.announcedIn(state.shortVersion(), ProtocolLevel.NEWEST);
-        Message.Range range = new Message.Range(state.nextAnswer(), low, high, header, 1);
+        VersionVector header = ProtocolLevel.announcedIn(state.received().shortVersion(), ProtocolLevel.NEWEST);
+        Message.Range range = new Message.Range(state.identity().nextAnswer(), low, high, header, 1);
         low = high;
         return Optional.of(replies.encode(new Message.RangeDigest(range, VersionVector.empty(), hash.sum())));
     }
@@ -67,7 +64,7 @@ final class Audit {
         if (hash.sum().equals(theirs)) {
             return Response.NOTHING;
         }
-        counters.add(Metric.DIVERGENCES);
+        state.counters().add(Metric.DIVERGENCES);
         return Response.replying(
                 List.of(replies.rangePull(new Message.Range(range.answer(), range.low(), range.high(), version, 1))));
     }

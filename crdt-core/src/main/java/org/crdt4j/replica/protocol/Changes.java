@@ -39,8 +39,8 @@ final class Changes extends Answer {
         this.answer = answer;
         this.request = request;
         this.since = request.since();
-        this.header = state.retirements().shorten(reached, since);
-        List<ObjectEntry<?, ?, ?>> changed = state.index().since(since).stream()
+        this.header = state.received().retirements().shorten(reached, since);
+        List<ObjectEntry<?, ?, ?>> changed = state.history().index().since(since).stream()
                 .filter(entry -> !request.isMet(entry))
                 .toList();
         this.left = changed.iterator();
@@ -105,8 +105,15 @@ final class Changes extends Answer {
     private VersionVector headerAtTheEnd() {
         return missing.isEmpty()
                 ? header
-                : state.retirements()
-                        .shorten(UnencodableObjects.without(reached, since, missing, state.retirements()), since);
+                : state.received()
+                        .retirements()
+                        .shorten(
+                                UnencodableObjects.without(
+                                        reached,
+                                        since,
+                                        missing,
+                                        state.received().retirements()),
+                                since);
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {

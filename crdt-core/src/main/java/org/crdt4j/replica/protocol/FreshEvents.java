@@ -20,7 +20,6 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
@@ -32,17 +31,15 @@ public final class FreshEvents {
      * has already arrived in a row is skipped. */
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private final UnreadableObjects unreadable;
     private final LongConsumer checkOwn;
     private final Supplier<HybridTimestamp> latestAcceptable;
 
-    FreshEvents(ReplicaState state, ReplicaCounters counters, UnreadableObjects unreadable, LongConsumer checkOwn) {
+    FreshEvents(ReplicaState state, UnreadableObjects unreadable, LongConsumer checkOwn) {
         this.state = state;
-        this.counters = counters;
         this.unreadable = unreadable;
         this.checkOwn = checkOwn;
-        this.latestAcceptable = state.clock()::latestAcceptable;
+        this.latestAcceptable = state.settings().clock()::latestAcceptable;
     }
 
     /* a decoded and checked part of an event */
@@ -74,7 +71,7 @@ public final class FreshEvents {
 
         @Override
         void join(Message.Fresh event) {
-            LateTimes.note(state.clock(), object, content.latestTimestamp());
+            LateTimes.note(state.settings().clock(), object, content.latestTimestamp());
             state.join(object, content.value(), event.origin(), message.last());
         }
     }
@@ -103,7 +100,7 @@ public final class FreshEvents {
         ReplicaId origin = push.origin();
         if (!origin.equals(state.id())
                 && push.last() > state.received().contiguous(origin)
-                && state.retirements().contains(origin)) {
+                && state.received().retirements().contains(origin)) {
             throw new StaleReplicaException(
                     "replica " + origin + " was retired and is back: it takes a new identity when it receives"
                             + " its retirement, and then sends its changes again");
@@ -125,19 +122,19 @@ public final class FreshEvents {
             return Response.NOTHING;
         }
         List<Part> ready = ready(decoded, origin);
-        if (!state.rules().isApplicable(ready.size(), decoded.size())) {
-            counters.add(Metric.HOLES);
+        if (!state.settings().rules().isApplicable(ready.size(), decoded.size())) {
+            state.counters().add(Metric.HOLES);
             return Response.early(false);
         }
         apply(ready, push);
         keep.accept(push);
-        counters.add(Metric.PUSHES_APPLIED);
+        state.counters().add(Metric.PUSHES_APPLIED);
         return state.received().contiguous(origin) < last ? Response.APPLIED_AFTER_GAP : Response.APPLIED;
     }
 
     /** Refuses an implausible event number. */
     void checkPossible(ReplicaId origin, long event) {
-        if (state.rules().isImpossible(event)) {
+        if (state.settings().rules().isImpossible(event)) {
             throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
                     + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
         }
@@ -146,7 +143,8 @@ public final class FreshEvents {
     /** Whether an event is known to be early without decoding its content. */
     boolean isEarly(Message.Fresh push) {
         return push.parts().stream()
-                .anyMatch(part -> state.rules()
+                .anyMatch(part -> state.settings()
+                        .rules()
                         .isHole(
                                 part.previous(),
                                 known(state.objects().get(part.row().name()), push.origin())));
@@ -155,8 +153,9 @@ public final class FreshEvents {
     void restore(Message.Fresh push) {
         ReplicaId origin = push.origin();
         boolean own = origin.equals(state.id());
-        if (own && push.first() != state.lastEvent() + 1) {
-            throw WireInput.corrupt("own event " + push.first() + " after " + state.lastEvent());
+        if (own && push.first() != state.identity().lastEvent() + 1) {
+            throw WireInput.corrupt(
+                    "own event " + push.first() + " after " + state.identity().lastEvent());
         }
         /* while an object was unreadable, events were stored before their dependencies */
         List<Part> parts = decodeNew(push, () -> HybridTimestamp.MAX).stream()
@@ -221,14 +220,14 @@ public final class FreshEvents {
         }
         state.received().addInterval(push.origin(), push.first(), push.last());
         if (push instanceof Message.AtomicPush together) {
-            state.atomicEvents().add(together.event());
+            state.history().atomic().add(together.event());
         }
     }
 
     /* All dependencies must be reflected here: the origin's previous event on this object, and the events of other replicas that this
      * one replaces or removes. Otherwise the clock would cover events that have not arrived. */
     private boolean comesEarly(Part part, ReplicaId origin) {
-        if (state.rules().isHole(part.message.previous(), known(part.entry, origin))) {
+        if (state.settings().rules().isHole(part.message.previous(), known(part.entry, origin))) {
             return true;
         }
         if (part.context.isOnlyOf(origin)) {
@@ -238,7 +237,8 @@ public final class FreshEvents {
             return true; // it may refer to other events with these numbers
         }
         for (ReplicaId seen : part.context.origins()) {
-            if (!seen.equals(origin) && state.rules().isHole(part.context.max(seen), known(part.entry, seen))) {
+            if (!seen.equals(origin)
+                    && state.settings().rules().isHole(part.context.max(seen), known(part.entry, seen))) {
                 return true;
             }
         }

@@ -8,7 +8,6 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.Metric;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class PieceReceiver {
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private final UnreadableObjects unreadable;
     private final RowJoin joins;
 
-    PieceReceiver(ReplicaState state, ReplicaCounters counters, UnreadableObjects unreadable, RowJoin joins) {
+    PieceReceiver(ReplicaState state, UnreadableObjects unreadable, RowJoin joins) {
         this.state = state;
-        this.counters = counters;
         this.unreadable = unreadable;
         this.joins = joins;
     }
@@ -38,19 +35,19 @@ public final class PieceReceiver {
     @Nullable
     Message receive(Message.Piece piece, VersionVector header, Consumer<Message> keep) {
         try {
-            HybridTimestamp notAfter = state.clock().latestAcceptable();
-            if (!state.assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
+            HybridTimestamp notAfter = state.settings().clock().latestAcceptable();
+            if (!state.objects().assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
                 return null;
             }
             if (!piece.isLast()) {
                 keep.accept(piece);
             }
-            if (state.assemblies().isComplete(piece.whole())) {
-                Message.Piece last = state.assemblies().last(piece.whole());
+            if (state.objects().assemblies().isComplete(piece.whole())) {
+                Message.Piece last = state.objects().assemblies().last(piece.whole());
                 return join(last, header, keep) ? last.closing() : null;
             }
         } catch (CrdtException refusal) {
-            counters.refused(refusal);
+            state.counters().refused(refusal);
         }
         return null;
     }
@@ -60,21 +57,21 @@ public final class PieceReceiver {
         if (joined) {
             keep.accept(last);
             noteRemovals(last);
-            counters.add(Metric.ROWS_JOINED);
+            state.counters().add(Metric.ROWS_JOINED);
             state.visibility().publish();
         } else {
-            counters.add(Metric.HOLES);
+            state.counters().add(Metric.HOLES);
         }
         return joined;
     }
 
     private boolean join(Message.Piece last, VersionVector header) {
-        return state.assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
+        return state.objects().assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
     }
 
     /** Restores a stored piece; the last one was only stored when the row was joined. */
     void restore(Message.Piece piece, VersionVector header) {
-        state.assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
+        state.objects().assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
         if (piece.isLast()) {
             if (!join(piece, header)) {
                 throw WireInput.corrupt(

@@ -4,7 +4,6 @@ package org.crdt4j.replica.protocol;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.SplitMix;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 
 /** Backs off from requesting content that is refused each time, such as the writes of a replica whose clock is ahead. Guarded by the replica's lock. */
@@ -16,7 +15,6 @@ public final class Refusals {
     private static final int LONGEST_WITH_NEWS = 4;
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private VersionVector asked = VersionVector.empty();
 
     /** The version that was requested when the latest refusal occurred. */
@@ -26,9 +24,8 @@ public final class Refusals {
     private boolean isRefusing;
     private long repetitions;
 
-    Refusals(ReplicaState state, ReplicaCounters counters) {
+    Refusals(ReplicaState state) {
         this.state = state;
-        this.counters = counters;
     }
 
     /**
@@ -37,7 +34,7 @@ public final class Refusals {
      * lacks the same content.
      */
     boolean isWorthAsking(VersionVector theirs) {
-        long refused = counters.refusals();
+        long refused = state.counters().refusals();
         if (refused != refusedBefore) {
             refusedBefore = refused;
             answered = asked;

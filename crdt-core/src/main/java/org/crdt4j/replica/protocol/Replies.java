@@ -51,7 +51,7 @@ public final class Replies {
         this.checkOpen = checkOpen;
         this.force = force;
         this.codec = state.codec();
-        this.rowCodecs = RowBatch.Codecs.of(codec, state.batchLimits());
+        this.rowCodecs = RowBatch.Codecs.of(codec, state.settings().batchLimits());
         this.wholeRows = new RowBatch.Codecs(codec.plain(), codec.plain());
     }
 
@@ -60,26 +60,27 @@ public final class Replies {
     }
 
     public byte[] digest(boolean reply) {
-        return encode(new Message.Digest(state.shortVersion(), state.visibleFingerprint(), state.isSettled(), reply));
+        return encode(new Message.Digest(
+                state.received().shortVersion(), state.objects().fingerprints().ofVisible(), state.isSettled(), reply));
     }
 
     /** Returns the digest that starts a round: a check if the version has many origins. */
     public byte[] opening() {
-        VersionVector version = state.shortVersion();
-        return version.size() > state.batchLimits().toldOrigins() && state.isSettled()
+        VersionVector version = state.received().shortVersion();
+        return version.size() > state.settings().batchLimits().toldOrigins() && state.isSettled()
                 ? encode(new Message.Check(fingerprint(version)))
                 : digest(false);
     }
 
     /** Whether this replica has the same version and content as the sender. */
     boolean matches(Message.Check check) {
-        return state.isSettled() && fingerprint(state.shortVersion()).equals(check.fingerprint());
+        return state.isSettled() && fingerprint(state.received().shortVersion()).equals(check.fingerprint());
     }
 
     private Fingerprint fingerprint(VersionVector version) {
-        Fingerprint[] sum = {state.visibleFingerprint()};
-        version.forEach(
-                (origin, event) -> sum[0] = sum[0].plus(Fingerprint.of(state.secret(), VERSION, origin, event)));
+        Fingerprint[] sum = {state.objects().fingerprints().ofVisible()};
+        version.forEach((origin, event) ->
+                sum[0] = sum[0].plus(Fingerprint.of(state.settings().secret(), VERSION, origin, event)));
         return sum[0];
     }
 
@@ -97,7 +98,7 @@ public final class Replies {
     /* returns the events beyond the version, including waiting ones; null if there are too many gaps */
     private @Nullable CausalContext beyond(VersionVector version) {
         MutableCausalContext waiting = new MutableCausalContext();
-        state.earlyEvents().addTo(waiting);
+        state.history().early().addTo(waiting);
         CausalContext beyond = EventsAhead.of(version, state.received().snapshot(), waiting.snapshot());
         int[] runs = new int[1];
         beyond.forEachInterval((origin, first, last) -> runs[0]++);
@@ -105,13 +106,13 @@ public final class Replies {
     }
 
     byte[] pullRows() {
-        return pullRows(state.shortVersion());
+        return pullRows(state.received().shortVersion());
     }
 
     /** Requests the objects that have changed since a version. */
     byte[] pullRows(VersionVector since) {
-        return encode(
-                new Message.Pull(ProtocolLevel.announcedIn(since, state.rules().protocolLevel()), false));
+        return encode(new Message.Pull(
+                ProtocolLevel.announcedIn(since, state.settings().rules().protocolLevel()), false));
     }
 
     /** Repeats the request with lists of dots, because a summary could not be resolved. */
@@ -123,31 +124,41 @@ public final class Replies {
     public byte[] rangePull(Message.Range range) {
         VersionVector header = range.isComparison()
                 ? range.header()
-                : ProtocolLevel.announcedIn(range.header(), state.rules().protocolLevel());
+                : ProtocolLevel.announcedIn(
+                        range.header(), state.settings().rules().protocolLevel());
         return encode(new Message.RangePull(
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
     }
 
     /* returns the version, with the announcement of the protocol level */
     private VersionVector announcing() {
-        return ProtocolLevel.announcedIn(state.shortVersion(), state.rules().protocolLevel());
+        return ProtocolLevel.announcedIn(
+                state.received().shortVersion(), state.settings().rules().protocolLevel());
     }
 
     /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
     Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
         state.unconfirmed.noteAnswer();
-        boolean isScan = pull.scan() || state.rules().isBelowFloor(pull.version(), state.floor());
+        boolean isScan = pull.scan()
+                || state.settings()
+                        .rules()
+                        .isBelowFloor(pull.version(), state.received().floor());
         List<Message.Fresh> events = isScan
                 ? List.of()
-                : state.recentEvents().missedBy(pull, state.received().snapshot());
+                : state.history().recent().missedBy(pull, state.received().snapshot());
         if (!events.isEmpty()) {
             try {
                 return List.of(encode(new Message.Events(events))).iterator();
             } catch (LimitExceededException tooMany) { // too many for one message; objects can be divided
             }
         }
-        Message.AnswerId answer = state.nextAnswer();
-        return isScan ? new Scan(answer, 0) : new Changes(this, answer, Request.of(pull, protocolLevel, state.rules()));
+        Message.AnswerId answer = state.identity().nextAnswer();
+        return isScan
+                ? new Scan(answer, 0)
+                : new Changes(
+                        this,
+                        answer,
+                        Request.of(pull, protocolLevel, state.settings().rules()));
     }
 
     /** Resends messages of an answer; none if the answer is no longer recorded. */
@@ -158,13 +169,14 @@ public final class Replies {
 
     /** Returns the fingerprints of all content, for a diverged peer. */
     public Iterator<byte[]> comparison() {
-        return new Scan(state.nextAnswer(), 1);
+        return new Scan(state.identity().nextAnswer(), 1);
     }
 
     /** Returns all objects of a range of names, for a diverged peer. */
     public Iterator<byte[]> comparison(String low, String high, int round) {
         return new Objects(
-                new Message.Range(state.nextAnswer(), low, high, state.version(), round), ProtocolLevel.FIRST);
+                new Message.Range(state.identity().nextAnswer(), low, high, state.version(), round),
+                ProtocolLevel.FIRST);
     }
 
     Iterator<byte[]> range(Message.Range range, long protocolLevel) {
@@ -176,14 +188,14 @@ public final class Replies {
     /** Returns all that a peer at a version lacks, without a further round trip. */
     public Iterator<byte[]> whole(VersionVector seen) {
         state.unconfirmed.noteAnswer();
-        Message.AnswerId answer = state.nextAnswer();
-        return state.rules().isBelowFloor(seen, state.floor())
+        Message.AnswerId answer = state.identity().nextAnswer();
+        return state.settings().rules().isBelowFloor(seen, state.received().floor())
                 ? new Objects(new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST)
                 : new Changes(this, answer, new Request(seen, true, ProtocolLevel.PIECES));
     }
 
     VersionVector shortened(VersionVector seen) {
-        return state.retirements().shorten(seen, seen);
+        return state.received().retirements().shorten(seen, seen);
     }
 
     /* a peer of the first release needs an object in one row, as long as that fits into a message */
@@ -199,8 +211,9 @@ public final class Replies {
 
     PieceStream apart(
             ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, VersionVector header, PieceStream.Place place) {
-        VersionVector floor = state.floor().join(entry.floor());
-        return new PieceStream(entry, state.nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
+        VersionVector floor = state.received().floor().join(entry.floor());
+        return new PieceStream(
+                entry, state.identity().nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
     }
 
     /** An answer with the fingerprint of each range of names. */
@@ -223,15 +236,17 @@ public final class Replies {
 
         @Override
         Message make() {
-            String high = state.objects().nameAfter(low, state.batchLimits().namesPerRange());
+            String high = state.objects()
+                    .nameAfter(low, state.settings().batchLimits().namesPerRange());
             Message.Range range = new Message.Range(answer, low, high, header, round);
-            Fingerprint fingerprint =
-                    range.isComparison() ? state.contentFingerprint(low, high) : state.rangeFingerprint(low, high);
+            Fingerprint fingerprint = range.isComparison()
+                    ? state.objects().fingerprints().ofContent(low, high)
+                    : state.objects().fingerprints().ofRange(low, high);
             low = high;
             if (high.isEmpty()) {
                 finish();
             }
-            return new Message.RangeDigest(range, state.floor(), fingerprint);
+            return new Message.RangeDigest(range, state.received().floor(), fingerprint);
         }
     }
 
@@ -256,7 +271,9 @@ public final class Replies {
                     state,
                     codecs(protocolLevel),
                     new Request(VersionVector.empty(), true, protocolLevel),
-                    protocolLevel < ProtocolLevel.PIECES ? null : state.floor(),
+                    protocolLevel < ProtocolLevel.PIECES
+                            ? null
+                            : state.received().floor(),
                     this::sendBefore);
             String next = null;
             for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
@@ -284,7 +301,7 @@ public final class Replies {
             /* objects with events beyond the version cannot be compared: no peer is in that state */
             boolean isComparable = !range.isComparison() || state.isSettled();
             VersionVector seen = isComparable ? state.version() : VersionVector.empty();
-            return new Message.RangeRows(part, state.floor(), seen, batch.rows(), batch.links());
+            return new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links());
         }
 
         /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */
@@ -295,7 +312,7 @@ public final class Replies {
             if (failure != null) {
                 withhold(entry, failure);
             } else if (protocolLevel >= ProtocolLevel.PIECES) {
-                Message place = new Message.RangeRows(alone, state.floor(), seen, List.of());
+                Message place = new Message.RangeRows(alone, state.received().floor(), seen, List.of());
                 sendFirst(apart(entry, VersionVector.empty(), seen, () -> place));
             } else {
                 withhold(entry, UnencodableObjects.tooLarge(entry));
@@ -313,7 +330,7 @@ public final class Replies {
         private Message events(ObjectEntry<?, ?, ?> entry, KeptMessages events, RowBatch batch) {
             batch.add(entry);
             return new Message.RangeRows(
-                    part(entry.name() + '\0'), state.floor(), events.gone(), batch.rows(), batch.links());
+                    part(entry.name() + '\0'), state.received().floor(), events.gone(), batch.rows(), batch.links());
         }
 
         private Message.Range part(@Nullable String from) {

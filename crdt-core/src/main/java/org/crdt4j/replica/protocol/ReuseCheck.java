@@ -52,7 +52,7 @@ final class ReuseCheck {
         }
         long known = theirs.get(state.id());
         events.checkSeparate(known);
-        if (known < events.first() - 1 || known > state.lastEvent()) {
+        if (known < events.first() - 1 || known > state.identity().lastEvent()) {
             return null; // the peer lacks earlier events and confirms nothing, or it has the proof
         }
         Response response = known >= events.first() && events.areUnsent() ? examine(message) : null;
@@ -103,7 +103,8 @@ final class ReuseCheck {
             return Response.replying(List.of(replies.rangePull(scan.range())));
         }
         return requests++ < MOST_REQUESTS
-                ? Response.replying(List.of(replies.pullRows(events.without(state.shortVersion()))))
+                ? Response.replying(
+                        List.of(replies.pullRows(events.without(state.received().shortVersion()))))
                 : null;
     }
 

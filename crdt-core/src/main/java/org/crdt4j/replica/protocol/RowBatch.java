@@ -89,7 +89,7 @@ public final class RowBatch {
 
     boolean isFull() {
         return !large.isEmpty()
-                || bytes >= Math.min(state.batchLimits().rowBytes(), codecs.unitBytes())
+                || bytes >= Math.min(state.settings().batchLimits().rowBytes(), codecs.unitBytes())
                 || rows.size() >= MAX_ROWS;
     }
 
@@ -123,16 +123,17 @@ public final class RowBatch {
     }
 
     void add(ObjectEntry<?, ?, ?> entry) {
-        if (!state.rules().travelTogether() || state.atomicEvents().isEmpty()) {
+        if (!state.settings().rules().travelTogether()
+                || state.history().atomic().isEmpty()) {
             put(entry, codecs.alone);
             return;
         }
-        AtomicEvents.Unit unit = state.atomicEvents().unit(entry.name(), request.since());
+        AtomicEvents.Unit unit = state.history().atomic().unit(entry.name(), request.since());
         put(entry, unit.names().size() > 1 ? codecs.together : codecs.alone);
         events.addAll(unit.events());
         for (String name : unit.names()) {
             if (bytes < codecs.unitBytes()) {
-                state.find(name).ifPresent(this::bringAlong);
+                state.objects().find(name).ifPresent(this::bringAlong);
             }
         }
     }
@@ -186,14 +187,14 @@ public final class RowBatch {
     }
 
     private Message.Row above(ObjectEntry<?, ?, ?> entry, Message.Row row) {
-        VersionVector reflected = state.floor().join(entry.floor());
+        VersionVector reflected = state.received().floor().join(entry.floor());
         return floor == null || floor.covers(reflected) ? row : row.above(reflected);
     }
 
     Message.@Nullable AtomicGroups links() {
-        return state.atomicEvents().isEmpty() && !isSummarised
+        return state.history().atomic().isEmpty() && !isSummarised
                 ? null
                 : new Message.AtomicGroups(
-                        state.retirements().shorten(request.since(), request.since()), List.copyOf(events));
+                        state.received().retirements().shorten(request.since(), request.since()), List.copyOf(events));
     }
 }

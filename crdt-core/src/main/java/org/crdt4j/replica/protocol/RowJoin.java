@@ -60,13 +60,13 @@ public final class RowJoin implements Assemblies.Join {
         if (isUnseen(entry, row)) {
             state.add(entry);
             if (content.begin(entry)) {
-                LateTimes.note(state.clock(), entry, latest);
+                LateTimes.note(state.settings().clock(), entry, latest);
                 entry.clock().addAll(CausalContext.of(row.clock()));
                 entry.raiseFloor(row.floor());
                 state.reindex(entry, VersionVector.empty());
                 Fingerprint dots = content.dots();
                 if (dots != null) {
-                    state.count(entry, dots);
+                    state.objects().fingerprints().count(entry, dots);
                 }
                 return true;
             }
@@ -97,16 +97,16 @@ public final class RowJoin implements Assemblies.Join {
         if (!state.reflects(entry, row.leftOut())) {
             return false;
         }
-        if (!state.contains(entry) && state.version().covers(row.clock())) {
+        if (!state.objects().contains(entry) && state.version().covers(row.clock())) {
             return true; // all of it was received before and has been dropped
         }
-        LateTimes.note(state.clock(), entry, decoded.latestTimestamp());
+        LateTimes.note(state.settings().clock(), entry, decoded.latestTimestamp());
         VersionVector before = entry.clock().vector();
         if (row.content().length > LARGE && entry.canBeCopied()) {
             state.visibility().close(entry, state.copy(entry));
         }
         state.add(entry);
-        DotCover senderSaw = state.rules().senderSaw(row.clock(), header.or(row.floor()));
+        DotCover senderSaw = state.settings().rules().senderSaw(row.clock(), header.or(row.floor()));
         entry.join(row, decoded.value(), senderSaw);
         entry.noteRemovals(row, decoded.value(), before, senderSaw);
         entry.raiseFloor(row.floor());
@@ -129,7 +129,7 @@ public final class RowJoin implements Assemblies.Join {
         if (!state.reflects(entry, row.leftOut())) {
             return false;
         }
-        if (!state.contains(entry) && state.version().covers(row.clock())) {
+        if (!state.objects().contains(entry) && state.version().covers(row.clock())) {
             return true; // all of it was received before and has been dropped
         }
         VersionVector before = entry.clock().vector();
@@ -149,7 +149,7 @@ public final class RowJoin implements Assemblies.Join {
         for (Message.Row row : message.rows()) {
             Message.Row listed = row;
             if (row.summary() != null) {
-                ObjectEntry<?, ?, ?> present = state.find(row.name()).orElse(null);
+                ObjectEntry<?, ?, ?> present = state.objects().find(row.name()).orElse(null);
                 listed = present == null || present instanceof UnreadableEntry || links == null
                         ? null
                         : DotSummary.resolve(row, seenBy.apply(links.since()), present::forEachDot);

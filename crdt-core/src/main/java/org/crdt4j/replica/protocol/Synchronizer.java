@@ -24,7 +24,6 @@ import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.WholeRow;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,6 @@ public final class Synchronizer {
     static final int MAX_IN_PROGRESS = 64;
 
     private final ReplicaState state;
-    private final ReplicaCounters counters;
     private final Replies replies;
     private final UnreadableObjects unreadable;
     private final FreshEvents fresh;
@@ -54,23 +52,17 @@ public final class Synchronizer {
     private final ReuseCheck reuse;
     private final Audit audit;
 
-    public Synchronizer(
-            ReplicaState state,
-            ReplicaCounters counters,
-            Replies replies,
-            UnreadableObjects unreadable,
-            Comparison comparison) {
+    public Synchronizer(ReplicaState state, Replies replies, UnreadableObjects unreadable, Comparison comparison) {
         this.state = state;
-        this.counters = counters;
         this.replies = replies;
         this.unreadable = unreadable;
         this.comparison = comparison;
         this.joins = new RowJoin(state, scans, unreadable);
-        this.pieces = new PieceReceiver(state, counters, unreadable, joins);
-        this.refusals = new Refusals(state, counters);
+        this.pieces = new PieceReceiver(state, unreadable, joins);
+        this.refusals = new Refusals(state);
         this.reuse = new ReuseCheck(state, replies);
-        this.audit = new Audit(state, counters, replies);
-        this.fresh = new FreshEvents(state, counters, unreadable, this::checkIdentity);
+        this.audit = new Audit(state, replies);
+        this.fresh = new FreshEvents(state, unreadable, this::checkIdentity);
     }
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
@@ -80,8 +72,8 @@ public final class Synchronizer {
             return response;
         }
         response = react(message, keep);
-        if (!state.earlyEvents().isEmpty()) {
-            state.earlyEvents().release(event -> isDone(event, keep));
+        if (!state.history().early().isEmpty()) {
+            state.history().early().release(event -> isDone(event, keep));
         }
         return response;
     }
@@ -158,7 +150,9 @@ public final class Synchronizer {
     }
 
     private VersionVector seenBy(VersionVector version) {
-        return state.rules().seenBy(ProtocolLevel.without(version), state.retirements());
+        return state.settings()
+                .rules()
+                .seenBy(ProtocolLevel.without(version), state.received().retirements());
     }
 
     private void checkEvents(VersionVector heard) {
@@ -171,9 +165,11 @@ public final class Synchronizer {
     }
 
     private void checkIdentity(long heardOfOwnEvents) {
-        if (state.rules().isDuplicate(heardOfOwnEvents, state.lastEvent())) {
+        if (state.settings()
+                .rules()
+                .isDuplicate(heardOfOwnEvents, state.identity().lastEvent())) {
             throw new DuplicateReplicaException("a peer knows event " + heardOfOwnEvents + " of replica " + state.id()
-                    + ", which has made only " + state.lastEvent()
+                    + ", which has made only " + state.identity().lastEvent()
                     + ": another process acts under this identity, or this replica lost its state. Stop one of"
                     + " them, and open this replica under a new incarnation:"
                     + " Replica.builder(...).id(id.nextIncarnation())");
@@ -194,7 +190,7 @@ public final class Synchronizer {
     }
 
     private Response compared(Response response, VersionVector theirs) {
-        counters.peerVersion(theirs);
+        state.counters().peerVersion(theirs);
         return response.comparing(state.version(), theirs);
     }
 
@@ -208,7 +204,8 @@ public final class Synchronizer {
         if (!theirs.covers(version) && !digest.reply()) {
             answer.add(replies.digest(true));
         }
-        boolean differs = version.equals(theirs) && !state.visibleFingerprint().equals(digest.fingerprint());
+        boolean differs = version.equals(theirs)
+                && !state.objects().fingerprints().ofVisible().equals(digest.fingerprint());
         if (differs && digest.settled() && state.isSettled()) {
             return onDivergence(digest);
         } else if (differs) {
@@ -237,8 +234,8 @@ public final class Synchronizer {
 
     /* Neither side has events beyond the version, so they have diverged. */
     private Response onDivergence(Message.Digest digest) {
-        counters.add(Metric.DIVERGENCES);
-        return comparison.isDue(state.visibleFingerprint(), digest.fingerprint())
+        state.counters().add(Metric.DIVERGENCES);
+        return comparison.isDue(state.objects().fingerprints().ofVisible(), digest.fingerprint())
                 ? new Response(false, replies.comparison())
                 : Response.NOTHING;
     }
@@ -249,14 +246,18 @@ public final class Synchronizer {
         List<Message.Row> joined = new ArrayList<>();
         for (Message.Row row : rows) {
             try {
-                if (joinRow(unreadable.entryOf(row), row, header, state.clock().latestAcceptable())) {
+                if (joinRow(
+                        unreadable.entryOf(row),
+                        row,
+                        header,
+                        state.settings().clock().latestAcceptable())) {
                     joined.add(row);
-                    counters.add(Metric.ROWS_JOINED);
+                    state.counters().add(Metric.ROWS_JOINED);
                 } else {
-                    counters.add(Metric.HOLES);
+                    state.counters().add(Metric.HOLES);
                 }
             } catch (CrdtException refusal) {
-                counters.refused(row.name(), refusal);
+                state.counters().refused(row.name(), refusal);
             }
             if (links == null) { // no rows belong together, so readers need not wait for the rest
                 state.visibility().publish();
@@ -293,7 +294,7 @@ public final class Synchronizer {
         checkEvents(rows.header());
         checkEvents(rows.rows());
         if (isPartOfMore(rows.links())) {
-            counters.add(Metric.HOLES);
+            state.counters().add(Metric.HOLES);
             return Response.WAITING;
         }
         AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
@@ -327,7 +328,7 @@ public final class Synchronizer {
 
     private void note(Message.@Nullable AtomicGroups links) {
         if (links != null) {
-            links.events().forEach(state.atomicEvents()::add);
+            links.events().forEach(state.history().atomic()::add);
         }
     }
 
@@ -352,7 +353,7 @@ public final class Synchronizer {
 
     private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> keep) {
         Message.Advance end = progress.end();
-        if (end != null && state.rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
+        if (end != null && state.settings().rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
             answers.remove(answer);
             advanceTo(end.header(), keep);
         }
@@ -365,7 +366,7 @@ public final class Synchronizer {
 
     private void advanceTo(VersionVector header, Consumer<Message> keep) {
         header.forEach(state.received()::fill);
-        counters.add(Metric.ANSWERS_COMPLETED);
+        state.counters().add(Metric.ANSWERS_COMPLETED);
         keep.accept(state.mark());
     }
 
@@ -377,7 +378,7 @@ public final class Synchronizer {
         } else if (range.isComparison()) {
             return comparison.receive(digest);
         }
-        if (!state.rangeFingerprint(range.low(), range.high()).equals(digest.fingerprint())) {
+        if (!state.objects().fingerprints().ofRange(range.low(), range.high()).equals(digest.fingerprint())) {
             return Response.replying(List.of(replies.rangePull(range)));
         }
         arrivals.add(
@@ -445,8 +446,8 @@ public final class Synchronizer {
         Response response = fresh.receive(event, keep);
         if (response.grew()) {
             scans.forget(event);
-            state.recentEvents().add(event);
-        } else if (response.lacks() && state.earlyEvents().add(event)) {
+            state.history().recent().add(event);
+        } else if (response.lacks() && state.history().early().add(event)) {
             return Response.early(true);
         }
         return response;
@@ -461,10 +462,10 @@ public final class Synchronizer {
             } catch (DuplicateReplicaException duplicate) {
                 throw duplicate; // all are received again under another identity
             } catch (CrdtException refusal) {
-                counters.refused(event.parts().get(0).row().name(), refusal);
+                state.counters().refused(event.parts().get(0).row().name(), refusal);
             }
         }
-        counters.add(Metric.ANSWERS_COMPLETED);
+        state.counters().add(Metric.ANSWERS_COMPLETED);
         return new Response(grew, Collections.emptyIterator());
     }
 
@@ -477,7 +478,7 @@ public final class Synchronizer {
             Response response = onFresh(event, keep);
             return response.grew() || !response.lacks();
         } catch (CrdtException refusal) {
-            counters.refused(event.parts().get(0).row().name(), refusal);
+            state.counters().refused(event.parts().get(0).row().name(), refusal);
             return true;
         }
     }
@@ -485,8 +486,11 @@ public final class Synchronizer {
     private void scanned(Message.Range range, VersionVector floor, Consumer<Message> keep) {
         ScanProgress complete = scans.done(range, floor);
         if (complete != null) {
-            counters.add(Metric.SCANS_COMPLETED);
-            state.raiseFloor(state.rules().inheritFloor(state.floor(), complete.floor()));
+            state.counters().add(Metric.SCANS_COMPLETED);
+            state.received()
+                    .raiseFloor(state.settings()
+                            .rules()
+                            .inheritFloor(state.received().floor(), complete.floor()));
             advanceTo(complete.header(), keep);
         }
     }

@@ -72,7 +72,7 @@ public final class UnreadableObjects {
 
     /** Returns the object of a row. A new one is not yet part of the replica. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
-        return entryOf(row, state.find(row.name()).orElse(null));
+        return entryOf(row, state.objects().find(row.name()).orElse(null));
     }
 
     /** The same, for a caller that has already looked up the name. */
@@ -93,7 +93,8 @@ public final class UnreadableObjects {
     static Message.Fresh alone(Message.Fresh event, ReplicaState state) {
         List<Message.Part> parts = event.parts().stream()
                 .map(part -> {
-                    UnreadableEntry entry = state.unreadable().get(part.row().name());
+                    UnreadableEntry entry =
+                            state.objects().unreadable().get(part.row().name());
                     long previous =
                             entry == null ? part.previous() : entry.messages().previous(event, part);
                     return new Message.Part(previous, part.last(), part.row());
@@ -150,7 +151,7 @@ public final class UnreadableObjects {
             return present;
         }
         UnreadableEntry kept = prepare(entry.name(), entry.type().name(), entry.clock(), reason);
-        if (state.contains(entry)) {
+        if (state.objects().contains(entry)) {
             WholeRow whole = encoded(entry);
             VersionVector seen = state.version().join(entry.floor());
             kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, whole.row(), seen), whole.otherPieces());
@@ -183,9 +184,10 @@ public final class UnreadableObjects {
 
     /* content that was received earlier and dropped must not return */
     private void addNew(UnreadableEntry entry) {
-        if (!state.contains(entry)) {
-            if (!state.floor().isEmpty()) {
-                entry.add(KeptMessages.absence(KeptMessages.NO_ANSWER, entry.name(), state.floor()));
+        if (!state.objects().contains(entry)) {
+            if (!state.received().floor().isEmpty()) {
+                entry.add(KeptMessages.absence(
+                        KeptMessages.NO_ANSWER, entry.name(), state.received().floor()));
             }
             state.add(entry);
             log(entry);
@@ -219,8 +221,9 @@ public final class UnreadableObjects {
     }
 
     private List<String> withLongMessages() {
-        return state.unreadable().values().stream()
-                .filter(entry -> entry.messages().isLong(state.batchLimits().rowBytes()))
+        return state.objects().unreadable().values().stream()
+                .filter(entry ->
+                        entry.messages().isLong(state.settings().batchLimits().rowBytes()))
                 .map(ObjectEntry::name)
                 .limit(MOST_REQUESTS)
                 .toList();
@@ -244,7 +247,7 @@ public final class UnreadableObjects {
 
     /** Restores a stored message of an unreadable object. */
     public void restore(Kept stored) {
-        ObjectEntry<?, ?, ?> present = state.find(stored.name()).orElse(null);
+        ObjectEntry<?, ?, ?> present = state.objects().find(stored.name()).orElse(null);
         UnreadableEntry entry = present instanceof UnreadableEntry kept
                 ? kept
                 : prepare(stored.name(), stored.type(), new MutableCausalContext(), types.unknown(stored.type()));
@@ -259,24 +262,24 @@ public final class UnreadableObjects {
     /** Decodes the restored objects that are readable, and logs the others. */
     public void restored() {
         readAll();
-        state.unreadable().values().forEach(this::log);
+        state.objects().unreadable().values().forEach(this::log);
     }
 
     /** Records a type that is used here. Returns whether objects may have become readable. */
     public boolean isNewTo(CrdtType<?, ?, ?> type) {
-        return types.add(type) && !state.unreadable().isEmpty();
+        return types.add(type) && !state.objects().unreadable().isEmpty();
     }
 
     /** Decodes all objects that are readable now. */
     public void readAll() {
-        List.copyOf(state.unreadable().values()).forEach(this::readAgain);
+        List.copyOf(state.objects().unreadable().values()).forEach(this::readAgain);
     }
 
     /** Returns the object, decoded if that is now possible. */
     public ObjectEntry<?, ?, ?> read(ObjectEntry<?, ?, ?> entry) {
         if (entry instanceof UnreadableEntry unreadable) {
             readAgain(unreadable);
-            return state.find(entry.name()).orElse(entry);
+            return state.objects().find(entry.name()).orElse(entry);
         }
         return entry;
     }
@@ -346,7 +349,7 @@ public final class UnreadableObjects {
         }
 
         void decode(Message message) {
-            HybridTimestamp limit = state.clock().latestAcceptable();
+            HybridTimestamp limit = state.settings().clock().latestAcceptable();
             if (message instanceof Message.Fresh event) {
                 D delta = noted(entry.decodeDelta(messages.partOf(event).row(), state.codec(), limit));
                 needed = needed.join(entry.contextOf(delta));
@@ -368,7 +371,8 @@ public final class UnreadableObjects {
             if (contents.size() == 1) {
                 return noted(entry.decode(row, state.codec(), limit));
             }
-            Assembly<D> assembly = Assembly.of(entry.name(), entry.type(), state.secret());
+            Assembly<D> assembly =
+                    Assembly.of(entry.name(), entry.type(), state.settings().secret());
             for (byte[] content : contents) {
                 assembly.add(noted(entry.decode(WholeRow.withContent(row, content), state.codec(), limit)));
             }
@@ -393,8 +397,8 @@ public final class UnreadableObjects {
         }
 
         void apply() {
-            LateTimes.note(state.clock(), entry, latest);
-            state.observe(entry);
+            LateTimes.note(state.settings().clock(), entry, latest);
+            state.objects().observe(entry);
             steps.forEach(Runnable::run);
             entry.clock().addAll(unreadable.clock().snapshot());
             context.complete();

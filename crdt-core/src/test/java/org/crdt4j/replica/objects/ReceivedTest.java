@@ -13,7 +13,7 @@ class ReceivedTest {
     private static final ReplicaId AUTHOR = ReplicaId.of(1);
     private static final long PASTE = 1_000_000;
 
-    private final Received received = new Received(new Retirements());
+    private final Received received = new Received();
 
     /** A text of a million characters is asked for in one question, not character by character. */
     @Test

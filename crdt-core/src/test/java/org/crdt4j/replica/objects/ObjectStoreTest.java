@@ -14,22 +14,26 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.message.BatchLimits;
 import org.junit.jupiter.api.Test;
 
-/** Both indexes in lock step with a plain tree. Replay one history with {@code -Dtest=ObjectsByNameTest -Dcrdt4j.seed=SEED}. */
-class ObjectsByNameTest {
+/** Both indexes in lock step with a plain tree. Replay one history with {@code -Dtest=ObjectStoreTest -Dcrdt4j.seed=SEED}. */
+class ObjectStoreTest {
 
     private static final int HISTORIES = Scale.of(4);
     private static final int STEPS = 6_000;
     private static final int NAMES = 8 * SortedObjects.LONGEST;
     private static final int COLLIDING_BITS = 7;
-    private static final ReplicaContext CONTEXT =
-            ReplicaContext.of(ReplicaId.of(9), new HybridClock(() -> Instant.EPOCH));
+    private static final HybridClock CLOCK = new HybridClock(() -> Instant.EPOCH);
+    private static final ReplicaContext CONTEXT = ReplicaContext.of(ReplicaId.of(9), CLOCK);
+    private static final ReplicaSettings SETTINGS =
+            new ReplicaSettings(Codec.standard(), CLOCK, () -> 0, new SyncRules(), BatchLimits.STANDARD, 0);
 
-    private ObjectsByName objects = new ObjectsByName();
+    private ObjectStore objects = new ObjectStore(SETTINGS);
     private final TreeMap<String, ObjectEntry<?, ?, ?>> tree = new TreeMap<>();
 
     /* the first names all have the same hash, since "Aa" and "BB" have */
@@ -60,7 +64,7 @@ class ObjectsByNameTest {
     void anyHistory_isThatOfATree() {
         Long only = Long.getLong("crdt4j.seed");
         for (long seed = only == null ? 0 : only; seed < (only == null ? HISTORIES : only + 1); seed++) {
-            objects = new ObjectsByName();
+            objects = new ObjectStore(SETTINGS);
             tree.clear();
             run(new Random(seed), "seed " + seed);
         }

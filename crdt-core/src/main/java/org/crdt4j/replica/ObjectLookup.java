@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.function.Consumer;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.protocol.UnreadableObjects;
+
+/** Finds the object that the application means by a name and a type, for a handle or a transaction. Guarded by the replica's lock. */
+final class ObjectLookup {
+
+    private final ReplicaState state;
+    private final Object lock;
+    private final UnreadableObjects unreadable;
+
+    ObjectLookup(ReplicaState state, Object lock, UnreadableObjects unreadable) {
+        this.state = state;
+        this.lock = lock;
+        this.unreadable = unreadable;
+    }
+
+    /** Returns an object. One that does not exist yet is prepared, and added with its first event. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(String object, CrdtType<T, D, C> type) {
+        ObjectEntry<?, ?, ?> present = state.objects().get(object);
+        if (present == null) {
+            ObjectEntry<T, D, C> entry = state.prepare(object, type);
+            state.objects().observe(entry);
+            return entry;
+        }
+        return unreadable.read(present).as(type);
+    }
+
+    /** Records a type that is used. Returns whether objects may have become readable. Needs no lock. */
+    boolean isNewTo(CrdtType<?, ?, ?> type) {
+        return unreadable.isNewTo(type);
+    }
+
+    /** Reads the objects whose types are known by now. */
+    void readAll() {
+        unreadable.readAll();
+    }
+
+    /** Returns the checks for the values of an object. Needs no lock. */
+    Admission admission(String object) {
+        return new Admission(state.codec().plain(), state.settings().clock(), state.id(), object);
+    }
+
+    /** Begins a transaction of the library itself. */
+    Transaction begin() {
+        return begin(name -> {});
+    }
+
+    /** Begins a transaction that passes on the name of each object that it uses. */
+    Transaction begin(Consumer<String> names) {
+        return new Transaction(state, lock, this, names);
+    }
+}
