@@ -14,7 +14,7 @@ import org.crdt4j.causality.VersionVector;
 public final class ProtocolLevel {
 
     /* The announcement is a version entry of a fictitious replica. The first release treats it as an unknown replica and echoes it in
-     * some messages. So it is removed from every received version, see Synchronizer.seenBy. */
+     * some messages. So it is removed from every received version, see Claims.seenBy. */
 
     /** The first release. */
     public static final long FIRST = 0;

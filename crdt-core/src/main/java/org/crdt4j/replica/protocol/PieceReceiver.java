@@ -83,7 +83,7 @@ public final class PieceReceiver {
         }
     }
 
-    /* as for all rows of a scan, see Synchronizer */
+    /* as for all rows of a scan, see ScanReceiver */
     private void noteRemovals(Message.Piece last) {
         if (last.closing() instanceof Message.RangeRows part) {
             state.received().emptiedBy(part.seen());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds out at the first contact with a peer whether it knows other events under the numbers of the {@link UnconfirmedEvents}. */
 final class ReuseCheck {
 
-    /* A peer that knows more events of this replica than it has made is a proof, which Synchronizer finds. A peer that knows events which were
+    /* A peer that knows more events of this replica than it has made is a proof, which Claims finds. A peer that knows events which were
      * never sent is not: it may have started from a copy of this storage. So this replica requests the objects that these events have changed,
      * and compares them with its own. Until then it neither answers nor joins rows, since either would remove content. */
 

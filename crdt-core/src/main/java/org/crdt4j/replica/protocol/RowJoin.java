@@ -3,6 +3,7 @@ package org.crdt4j.replica.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
@@ -11,6 +12,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
@@ -18,12 +21,14 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.Assemblies;
 import org.crdt4j.replica.objects.Assembly;
 import org.crdt4j.replica.objects.LateTimes;
+import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.objects.UnreadableEntry;
 import org.crdt4j.replica.objects.WholeRow;
+import org.jspecify.annotations.Nullable;
 
-/** Joins a row into its object. Guarded by the replica's lock. */
+/** Joins the rows of answers and scans into their objects. Guarded by the replica's lock. */
 public final class RowJoin implements Assemblies.Join {
 
     /* the size in bytes from which a join is slow enough that readers get a copy in the meantime */
@@ -37,6 +42,64 @@ public final class RowJoin implements Assemblies.Join {
         this.unreadable = unreadable;
         this.state = state;
         this.scans = scans;
+    }
+
+    /** Decodes and joins rows, and counts the refused ones. Returns those that were joined. */
+    List<Message.Row> joinAll(List<Message.Row> rows, VersionVector header, Message.@Nullable AtomicGroups links) {
+        List<Message.Row> joined = new ArrayList<>();
+        for (Message.Row row : rows) {
+            try {
+                if (joinRow(
+                        unreadable.entryOf(row),
+                        row,
+                        header,
+                        state.settings().clock().latestAcceptable())) {
+                    joined.add(row);
+                    state.counters().add(Metric.ROWS_JOINED);
+                } else {
+                    state.counters().add(Metric.HOLES);
+                }
+            } catch (CrdtException refusal) {
+                state.counters().refused(row.name(), refusal);
+            }
+            if (links == null) { // no rows belong together, so readers need not wait for the rest
+                state.visibility().publish();
+            }
+        }
+        return joined;
+    }
+
+    /** Joins a stored row. */
+    void restore(Message.Row row, VersionVector header) {
+        if (!joinRow(unreadable.entryOf(row), row, header, HybridTimestamp.MAX)) {
+            throw WireInput.corrupt("a row of '" + row.name() + "' that builds on what was never stored");
+        }
+    }
+
+    /* returns false if the row leaves out something that this replica lacks too */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean joinRow(
+            ObjectEntry<T, D, C> entry, Message.Row row, VersionVector header, HybridTimestamp notAfter) {
+        Decoded<D> decoded;
+        try {
+            decoded = LateTimes.decode(entry, notAfter, latest -> entry.decode(row, state.codec(), latest));
+        } catch (IncompatibleTypeException reason) {
+            return keep(entry, WholeRow.of(row), header, reason);
+        }
+        return join(entry, row, decoded, header);
+    }
+
+    /** Records which events have changed several of the rows. */
+    void note(Message.@Nullable AtomicGroups links) {
+        if (links != null) {
+            links.events().forEach(state.history().atomic()::add);
+        }
+    }
+
+    /** Advances the version, once all rows of an answer or scan are joined. */
+    void advanceTo(VersionVector header, Consumer<Message> keep) {
+        header.forEach(state.received()::fill);
+        state.counters().add(Metric.ANSWERS_COMPLETED);
+        keep.accept(state.mark());
     }
 
     /**
@@ -83,16 +146,8 @@ public final class RowJoin implements Assemblies.Join {
                 && events.minus(state.received().snapshot()).size() == events.size();
     }
 
-    /**
-     * Joins a row.
-     *
-     * @param entry the object, which may be new
-     * @param row the row
-     * @param decoded its content
-     * @param header the sender's version
-     * @return false if the row leaves out something that this replica lacks too
-     */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
+    /* returns false if the row leaves out something that this replica lacks too */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
             ObjectEntry<T, D, C> entry, Message.Row row, Decoded<D> decoded, VersionVector header) {
         if (!state.reflects(entry, row.leftOut())) {
             return false;

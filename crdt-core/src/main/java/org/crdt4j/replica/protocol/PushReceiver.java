@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.protocol;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.HybridTimestamp;
@@ -13,32 +13,34 @@ import org.crdt4j.codec.Decoded;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.IncompatibleTypeException;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.SyncRules;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the pushed events of peers, and stored ones. Not thread-safe. */
-public final class FreshEvents {
+/** Applies the pushed events of peers, and stored ones. Guarded by the replica's lock. */
+final class PushReceiver {
 
     /* An event on several objects is applied to all or none: all parts are decoded and checked before the first is joined. A part that
      * has already arrived in a row is skipped. */
 
     private final ReplicaState state;
     private final UnreadableObjects unreadable;
-    private final LongConsumer checkOwn;
+    private final Claims claims;
+    private final Scans scans;
     private final Supplier<HybridTimestamp> latestAcceptable;
 
-    FreshEvents(ReplicaState state, UnreadableObjects unreadable, LongConsumer checkOwn) {
+    PushReceiver(ReplicaState state, UnreadableObjects unreadable, Claims claims, Scans scans) {
         this.state = state;
         this.unreadable = unreadable;
-        this.checkOwn = checkOwn;
+        this.claims = claims;
+        this.scans = scans;
         this.latestAcceptable = state.settings().clock()::latestAcceptable;
     }
 
@@ -95,8 +97,63 @@ public final class FreshEvents {
         }
     }
 
-    /** Refuses a push of a retired replica, so that it learns of its retirement. */
-    void checkAuthor(Message.Fresh push) {
+    /** Handles a push. */
+    Response onPush(Message.Fresh push, Consumer<Message> keep) {
+        checkAuthor(push);
+        return joinOrKeep(push, keep);
+    }
+
+    /** Applies the early events whose dependencies have arrived. */
+    void releaseEarly(Consumer<Message> keep) {
+        if (!state.history().early().isEmpty()) {
+            state.history().early().release(event -> isDone(event, keep));
+        }
+    }
+
+    /* an early event is forwarded too: other peers may have what it waits for */
+    private Response joinOrKeep(Message.Fresh event, Consumer<Message> keep) {
+        Response response = join(event, keep);
+        if (response.grew()) {
+            scans.forget(event);
+            state.history().recent().add(event);
+        } else if (response.lacks() && state.history().early().add(event)) {
+            return Response.early(true);
+        }
+        return response;
+    }
+
+    /** Handles the events that a peer has sent again. A refused one does not block the others. */
+    Response onEvents(Message.Events events, Consumer<Message> keep) {
+        boolean grew = false;
+        for (Message.Fresh event : events.events()) {
+            try {
+                grew |= joinOrKeep(event, keep).grew();
+            } catch (DuplicateReplicaException duplicate) {
+                throw duplicate; // all are received again under another identity
+            } catch (CrdtException refusal) {
+                state.counters().refused(event.parts().get(0).row().name(), refusal);
+            }
+        }
+        state.counters().add(Metric.ANSWERS_COMPLETED);
+        return new Response(grew, Collections.emptyIterator());
+    }
+
+    /* whether an early event has now been applied, or never will be */
+    private boolean isDone(Message.Fresh event, Consumer<Message> keep) {
+        if (isEarly(event)) {
+            return false;
+        }
+        try {
+            Response response = joinOrKeep(event, keep);
+            return response.grew() || !response.lacks();
+        } catch (CrdtException refusal) {
+            state.counters().refused(event.parts().get(0).row().name(), refusal);
+            return true;
+        }
+    }
+
+    /* a retired replica is refused, so that it learns of its retirement */
+    private void checkAuthor(Message.Fresh push) {
         ReplicaId origin = push.origin();
         if (!origin.equals(state.id())
                 && push.last() > state.received().contiguous(origin)
@@ -107,12 +164,12 @@ public final class FreshEvents {
         }
     }
 
-    Response receive(Message.Fresh push, Consumer<Message> keep) {
+    private Response join(Message.Fresh push, Consumer<Message> keep) {
         ReplicaId origin = push.origin();
         long last = push.last();
-        checkPossible(origin, last);
+        claims.checkPossible(origin, last);
         if (origin.equals(state.id())) {
-            checkOwn.accept(last);
+            claims.checkOwn(last);
         }
         List<Part> decoded = decodeNew(push, latestAcceptable);
         if (decoded.isEmpty()) {
@@ -132,16 +189,8 @@ public final class FreshEvents {
         return state.received().contiguous(origin) < last ? Response.APPLIED_AFTER_GAP : Response.APPLIED;
     }
 
-    /** Refuses an implausible event number. */
-    void checkPossible(ReplicaId origin, long event) {
-        if (state.settings().rules().isImpossible(event)) {
-            throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
-                    + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
-        }
-    }
-
-    /** Whether an event is known to be early without decoding its content. */
-    boolean isEarly(Message.Fresh push) {
+    /* whether an event is known to be early without decoding its content */
+    private boolean isEarly(Message.Fresh push) {
         return push.parts().stream()
                 .anyMatch(part -> state.settings()
                         .rules()
@@ -150,6 +199,7 @@ public final class FreshEvents {
                                 known(state.objects().get(part.row().name()), push.origin())));
     }
 
+    /** Replays a stored event. */
     void restore(Message.Fresh push) {
         ReplicaId origin = push.origin();
         boolean own = origin.equals(state.id());
@@ -177,7 +227,7 @@ public final class FreshEvents {
         boolean isAnyEarly = false;
         for (int index = 0; index < parts.size(); index++) {
             Part part = parts.get(index);
-            checkOwn.accept(part.context.max(state.id()));
+            claims.checkOwn(part.context.max(state.id()));
             isAnyEarly |= comesEarly(part, origin);
         }
         return isAnyEarly

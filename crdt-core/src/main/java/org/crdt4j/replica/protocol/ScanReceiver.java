@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.protocol;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.ProtocolLevel;
+import org.crdt4j.replica.objects.Metric;
+import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.objects.ReplicaState;
+
+/** Receives a scan: a peer's objects in ranges of names, in which an object that is not listed was dropped. Guarded by the replica's lock. */
+final class ScanReceiver {
+
+    private final ReplicaState state;
+    private final Replies replies;
+    private final RowJoin joins;
+    private final Scans scans;
+    private final Arrivals arrivals;
+
+    ScanReceiver(ReplicaState state, Replies replies, RowJoin joins, Scans scans, Arrivals arrivals) {
+        this.state = state;
+        this.replies = replies;
+        this.joins = joins;
+        this.scans = scans;
+        this.arrivals = arrivals;
+    }
+
+    Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> keep) {
+        Message.Range range = digest.range();
+        if (!state.objects().fingerprints().ofRange(range.low(), range.high()).equals(digest.fingerprint())) {
+            return Response.replying(List.of(replies.rangePull(range)));
+        }
+        arrivals.add(
+                range.answer(),
+                state.objects().between(range.low(), range.high()).size());
+        scanned(range, digest.floor(), keep);
+        return Response.NOTHING;
+    }
+
+    /* A range of a scan that another replica started, perhaps an earlier one at this address, cannot be answered here: this replica may
+     * lack events that its header covers. */
+    Response onRangePull(Message.RangePull pull) {
+        return pull.range().answer().sender().equals(state.id())
+                ? new Response(
+                        false,
+                        replies.range(
+                                pull.range(), ProtocolLevel.of(pull.range().header())))
+                : Response.NOTHING;
+    }
+
+    Response onRangeRows(Message.RangeRows message, Consumer<Message> keep) {
+        List<Message.Row> joined = joins.joinAll(message.rowsAbove(state.version()), message.seen(), message.links());
+        noteRemovals(joined, message.seen());
+        arrivals.add(message.range().answer(), joined.size());
+        if (joined.size() == message.rows().size()) {
+            joinAbsence(message);
+            keep.accept(message);
+            scanned(message.range(), message.floor(), keep);
+        } else if (!joined.isEmpty()) {
+            keep.accept(new Message.Rows(message.range().answer(), 0, message.seen(), joined, message.links()));
+        }
+        joins.note(message.links());
+        return joined.size() < message.rows().size() ? Response.WAITING : Response.NOTHING;
+    }
+
+    /** Replays a stored range. */
+    void restore(Message.RangeRows rows) {
+        rows.rowsAbove(state.version()).forEach(row -> joins.restore(row, rows.seen()));
+        noteRemovals(rows.rows(), rows.seen());
+        joinAbsence(rows);
+        joins.note(rows.links());
+    }
+
+    /* if the sender has dropped and recreated an object, its clock does not show the earlier removals */
+    private void noteRemovals(List<Message.Row> joined, VersionVector seen) {
+        if (!joined.isEmpty()) {
+            state.received().emptiedBy(seen);
+        }
+    }
+
+    private void joinAbsence(Message.RangeRows message) {
+        Set<String> listed = new HashSet<>();
+        message.rows().forEach(row -> listed.add(row.name()));
+        for (ObjectEntry<?, ?, ?> entry :
+                state.objects().between(message.range().low(), message.range().high())) {
+            if (!listed.contains(entry.name())) {
+                state.visibility().close(entry);
+                if (entry.joinAbsence(message.seen())) {
+                    state.received().emptiedBy(message.seen());
+                    state.changed(entry);
+                }
+            }
+        }
+    }
+
+    /** Records that a range is joined, and advances the version after the last one. */
+    void scanned(Message.Range range, VersionVector floor, Consumer<Message> keep) {
+        ScanProgress complete = scans.done(range, floor);
+        if (complete != null) {
+            state.counters().add(Metric.SCANS_COMPLETED);
+            state.received()
+                    .raiseFloor(state.settings()
+                            .rules()
+                            .inheritFloor(state.received().floor(), complete.floor()));
+            joins.advanceTo(complete.header(), keep);
+        }
+    }
+}
