@@ -2,6 +2,7 @@
 package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +20,23 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeIndex {
 
     /* When an object changes again, its previous number stays as a stale entry, which the object's clock identifies. Stale entries are removed
-     * once they are as many as the current ones, a portion with each of the next changes. So a change needs no search, and none takes long. */
+     * once they are as many as the current ones, a portion with each of the next changes. So a change needs no search, and none takes long.
+     *
+     * An object that changes again soon is only listed, and its further changes cost nothing. Before a query, the listed objects are put in under the
+     * numbers in their clocks. */
+
+    /** The length of the list, and the number of events within which a second change counts as soon. */
+    static final int MOST_LISTED = 4_096;
 
     private static final int FEW = 32;
     private static final int RUNS_OF_A_PORTION = 32;
 
     /** The events of one replica. */
-    private static final class OriginEvents {
+    static final class OriginEvents {
 
         final ReplicaId origin;
-        final EventRuns events = new EventRuns();
+        private final EventRuns events = new EventRuns();
+        private List<ObjectEntry<?, ?, ?>> listed = new ArrayList<>();
         private int superseded;
 
         /* the number with which the cleaning continues, -1 if none is in progress */
@@ -38,17 +46,45 @@ public final class ChangeIndex {
             this.origin = origin;
         }
 
-        void put(long event, ObjectEntry<?, ?, ?> entry, boolean isAgain) {
-            events.put(event, entry);
-            if (isAgain && ++superseded > events.size() / 2 + FEW) {
+        void move(long before, long after, ObjectEntry<?, ?, ?> entry) {
+            if (entry.listedIn == this) {
+                return;
+            }
+            superseded += before > 0 ? 1 : 0;
+            boolean isSoon = before > 0 && after - before <= MOST_LISTED;
+            if (isSoon && entry.listedIn == null && listed.size() < MOST_LISTED) {
+                entry.listedIn = this;
+                listed.add(entry);
+            } else {
+                events.put(after, entry);
+                cleanIfDue();
+            }
+        }
+
+        private void cleanIfDue() {
+            if (superseded > events.size() / 2 + FEW) {
                 beginCleaning();
             }
             clean(RUNS_OF_A_PORTION);
         }
 
+        /** Returns all events, including those of the listed objects. */
+        EventRuns all() {
+            if (!listed.isEmpty()) {
+                listed.sort(Comparator.comparingLong(this::latest)); // so that most are appended
+                for (ObjectEntry<?, ?, ?> entry : listed) {
+                    entry.listedIn = null;
+                    events.put(latest(entry), entry);
+                }
+                listed = new ArrayList<>();
+                cleanIfDue();
+            }
+            return events;
+        }
+
         /** Removes an event; returns whether no event is left. */
         boolean remove(long event) {
-            events.remove(event);
+            all().remove(event);
             boolean isAllStale = superseded >= events.size();
             if (isAllStale) {
                 beginCleaning();
@@ -69,7 +105,7 @@ public final class ChangeIndex {
         }
 
         long last() {
-            long last = events.last();
+            long last = all().last();
             while (last > 0 && !isLatest(last, Objects.requireNonNull(events.get(last)))) {
                 events.remove(last);
                 superseded--;
@@ -79,7 +115,11 @@ public final class ChangeIndex {
         }
 
         boolean isLatest(long event, ObjectEntry<?, ?, ?> entry) {
-            return entry.clock().contiguous(origin) == event;
+            return latest(entry) == event;
+        }
+
+        private long latest(ObjectEntry<?, ?, ?> entry) {
+            return entry.clock().contiguous(origin);
         }
     }
 
@@ -90,7 +130,12 @@ public final class ChangeIndex {
 
     /** Replaces an object's previous event of an origin with the latest one, which is already in its clock. */
     public void move(ReplicaId origin, long before, long after, ObjectEntry<?, ?, ?> entry) {
-        line(origin).put(after, entry, before > 0);
+        line(origin).move(before, after, entry);
+    }
+
+    /** Puts an object in the place of another one with the same event. */
+    void replace(ReplicaId origin, long event, ObjectEntry<?, ?, ?> entry) {
+        line(origin).all().put(event, entry);
     }
 
     private OriginEvents line(ReplicaId origin) {
@@ -114,7 +159,7 @@ public final class ChangeIndex {
     /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these objects. */
     public List<ObjectEntry<?, ?, ?>> since(VersionVector seen) {
         Set<ObjectEntry<?, ?, ?>> changed = new LinkedHashSet<>();
-        byOrigin.forEach((origin, line) -> line.events.forEachAbove(seen.get(origin), (event, entry) -> {
+        byOrigin.forEach((origin, line) -> line.all().forEachAbove(seen.get(origin), (event, entry) -> {
             if (line.isLatest(event, entry)) {
                 changed.add(entry);
             }
@@ -132,7 +177,7 @@ public final class ChangeIndex {
     @Nullable
     public ObjectEntry<?, ?, ?> at(ReplicaId origin, long event) {
         OriginEvents line = byOrigin.get(origin);
-        ObjectEntry<?, ?, ?> entry = line == null ? null : line.events.get(event);
+        ObjectEntry<?, ?, ?> entry = line == null ? null : line.all().get(event);
         return line != null && entry != null && line.isLatest(event, entry) ? entry : null;
     }
 }

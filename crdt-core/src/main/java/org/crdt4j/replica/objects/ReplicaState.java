@@ -133,7 +133,7 @@ public final class ReplicaState {
     /** Replaces an object with another representation of it that has the same clock. */
     public void replace(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
         objects.replace(before, after);
-        after.clock().vector().forEach((origin, event) -> history.index().move(origin, 0, event, after));
+        after.clock().vector().forEach((origin, event) -> history.index().replace(origin, event, after));
         changed(after);
     }
 

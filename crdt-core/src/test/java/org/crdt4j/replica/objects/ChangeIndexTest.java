@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -157,7 +159,9 @@ class ChangeIndexTest {
             Run run = new Run(seed);
             for (int step = 0; step < STEPS; step++) {
                 run.step();
-                run.checkSomeVersion();
+                if (step % (1 + seed % 20) == 0) { // a query empties the list
+                    run.checkSomeVersion();
+                }
             }
             run.checkAll();
         }
@@ -179,9 +183,48 @@ class ChangeIndexTest {
     }
 
     @Test
+    void moreObjectsThanTheListHolds_areAllFoundInOrder() {
+        long seed = Long.getLong("crdt4j.seed", 1);
+        Random random = new Random(seed);
+        ChangeIndex index = new ChangeIndex();
+        ReplicaId origin = ORIGINS.get(0);
+        List<ObjectEntry<?, ?, ?>> objects = new ArrayList<>();
+        while (objects.size() < 3 * ChangeIndex.MOST_LISTED) {
+            objects.add(object("object" + objects.size()));
+        }
+        Set<ObjectEntry<?, ?, ?>> expected = new LinkedHashSet<>();
+        for (long number = 1; number <= 10L * objects.size(); number++) {
+            ObjectEntry<?, ?, ?> object = objects.get(random.nextInt(objects.size()));
+            long before = object.clock().contiguous(origin);
+            object.clock().fill(origin, number);
+            index.move(origin, before, number, object);
+            expected.remove(object);
+            expected.add(object);
+        }
+        assertEquals(List.copyOf(expected), index.since(VersionVector.empty()), "seed " + seed);
+    }
+
+    @Test
+    void replacedObject_isNoLongerFound_evenIfItWasOnlyListed() {
+        ChangeIndex index = new ChangeIndex();
+        ReplicaId origin = ORIGINS.get(0);
+        ObjectEntry<?, ?, ?> before = object("sold");
+        ObjectEntry<?, ?, ?> after = object("sold");
+        for (long number = 1; number <= 2; number++) {
+            before.clock().fill(origin, number);
+            index.move(origin, number - 1, number, before);
+        }
+        after.clock().fill(origin, 2);
+        index.replace(origin, 2, after);
+        assertEquals(List.of(after), index.since(VersionVector.empty()));
+    }
+
+    @Test
     void emptyIndex_hasNothing() {
         ChangeIndex index = new ChangeIndex();
-        index.move(ORIGINS.get(0), 0, 1, object("sold"));
+        ObjectEntry<?, ?, ?> object = object("sold");
+        object.clock().fill(ORIGINS.get(0), 1);
+        index.move(ORIGINS.get(0), 0, 1, object);
         index.remove(ORIGINS.get(0), 1);
         index.remove(ORIGINS.get(1), 1);
         assertEquals(List.of(), index.since(VersionVector.empty()));
