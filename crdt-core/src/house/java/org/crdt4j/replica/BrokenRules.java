@@ -63,7 +63,7 @@ public enum BrokenRules {
         SyncRules rules() {
             return new SyncRules() {
                 @Override
-                public boolean isHole(long previous, long known) {
+                public boolean isMissing(long previous, long known) {
                     return false;
                 }
             };
@@ -147,7 +147,7 @@ public enum BrokenRules {
         SyncRules rules() {
             return new SyncRules() {
                 @Override
-                public boolean isDuplicate(long heardOfOwnEvents, long ownEvents) {
+                public boolean isDuplicate(long ownEventsAtPeer, long ownEvents) {
                     return false;
                 }
             };

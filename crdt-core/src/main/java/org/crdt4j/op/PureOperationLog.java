@@ -136,12 +136,12 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
             state = next;
             return true;
         }
-        Consumer<? super ValueChange<V>> told = observer;
-        V before = told == null ? null : value();
+        Consumer<? super ValueChange<V>> present = observer;
+        V before = present == null ? null : value();
         state = next;
         value = null;
-        if (told != null && before != null && !before.equals(value())) {
-            told.accept(new ValueChange<>(before, value()));
+        if (present != null && before != null && !before.equals(value())) {
+            present.accept(new ValueChange<>(before, value()));
         }
         return true;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls application code in order, one call at a time, never under the replica's lock, and only after the change is durable. A subclass
- * decides on which thread. Thread-safe, except for {@link #takeNews}.
+ * decides on which thread. Thread-safe, except for {@link #takeNewCalls}.
  */
 abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
@@ -40,7 +40,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    private final BooleanSupplier isKept;
+    private final BooleanSupplier isDurable;
 
     /* The thread that is making the calls. Read without a lock: a thread checks whether it is itself, or takes it as a hint. */
     private @Nullable Thread calling;
@@ -60,10 +60,10 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     private boolean delivering;
 
     /* the number of added calls whose changes are durable; used by the delivering thread */
-    private long kept;
+    private long durable;
 
     /* guarded by the replica's lock */
-    private boolean hasNews;
+    private boolean hasNewCalls;
 
     private static final class Link {
 
@@ -78,8 +78,8 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     }
 
     /** Creates a queue. The argument makes the changes of all added calls durable; if it fails, the calls are not made. */
-    CallbackQueue(BooleanSupplier isKept) {
-        this.isKept = isKept;
+    CallbackQueue(BooleanSupplier isDurable) {
+        this.isDurable = isDurable;
     }
 
     /** Ensures that all added calls are made, by any thread. The caller must not hold the replica's lock. */
@@ -109,7 +109,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     /** Adds a call. Callers hold the replica's lock. */
     final void add(Runnable call) {
-        hasNews = true;
+        hasNewCalls = true;
         Link link = new Link(call);
         last.next = link;
         last = link;
@@ -119,13 +119,13 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     /** Records that there are merged calls. Callers hold the replica's lock. */
     final void noteMerged() {
-        hasNews = true;
+        hasNewCalls = true;
     }
 
     /** Whether there are new calls since the previous call; the thread must then {@link #deliver}. Callers hold the replica's lock. */
-    boolean takeNews() {
-        boolean had = hasNews;
-        hasNews = false;
+    boolean takeNewCalls() {
+        boolean had = hasNewCalls;
+        hasNewCalls = false;
         return had;
     }
 
@@ -222,7 +222,7 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
             }
             boolean isMerged = next == MERGED;
             next = isMerged ? nextMerged() : next;
-            if (next != null && (isMerged ? isKept.getAsBoolean() : isTakenKept())) {
+            if (next != null && (isMerged ? isDurable.getAsBoolean() : isTakenDurable())) {
                 make(next);
                 return true;
             }
@@ -317,16 +317,16 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     }
 
     /* Forces the storage once for all queued calls, since each time may cost a disk write. */
-    private boolean isTakenKept() {
-        if (taken <= kept) {
+    private boolean isTakenDurable() {
+        if (taken <= durable) {
             return true;
         }
         long reached = added;
-        boolean isKeptNow = isKept.getAsBoolean();
-        if (isKeptNow) {
-            kept = reached;
+        boolean isDurableNow = isDurable.getAsBoolean();
+        if (isDurableNow) {
+            durable = reached;
         }
-        return isKeptNow;
+        return isDurableNow;
     }
 
     private @Nullable Runnable poll() {

@@ -41,10 +41,10 @@ final class LateWrites {
     private static final long SILENCE_NANOS = Duration.ofMinutes(10).toNanos();
 
     private long silentUntil;
-    private boolean hasTold;
+    private boolean hasLogged;
     private boolean fruitless;
     private int pause;
-    private int looks;
+    private int checks;
 
     /* whether there may be future writes of other replicas, and the number of retirements at the last search */
     private boolean wasAhead;
@@ -58,9 +58,9 @@ final class LateWrites {
     }
 
     /** Checks whether the wall clock was set back, and corrects writes if necessary. */
-    void look() {
-        if (++looks > pause) {
-            looks = 0;
+    void checkClock() {
+        if (++checks > pause) {
+            checks = 0;
             fruitless = false;
         }
         state.settings().clock().notice();
@@ -80,7 +80,7 @@ final class LateWrites {
         long writes = correctAll(latest);
         fruitless = writes == 0;
         pause = fruitless ? Math.min(LONGEST_PAUSE, 2 * pause + 1) : 0;
-        if (writes > 0 && isNews()) {
+        if (writes > 0 && isLogDue()) {
             LOGGER.log(
                     Level.WARNING,
                     "replica {0}: the clock was set back by {1} s. Peers refuse times so far ahead, so {2} writes of"
@@ -121,12 +121,12 @@ final class LateWrites {
         return author.id() == state.id().id() || state.received().retirements().isBy(author, state.id());
     }
 
-    private boolean isNews() {
+    private boolean isLogDue() {
         long now = state.settings().monotonicNanos();
-        boolean news = !hasTold || now - silentUntil > 0;
-        hasTold = true;
+        boolean isDue = !hasLogged || now - silentUntil > 0;
+        hasLogged = true;
         silentUntil = now + SILENCE_NANOS;
-        return news;
+        return isDue;
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListenerCalls {
 
-    private final BooleanSupplier isKept;
+    private final BooleanSupplier isDurable;
     private final LongSupplier ticker;
     private final Executor spare;
     private final @Nullable Executor all;
@@ -43,8 +43,8 @@ public final class ListenerCalls {
     final AtomicLong dropped = new AtomicLong();
     final AtomicLong failures = new AtomicLong();
 
-    ListenerCalls(BooleanSupplier isKept, LongSupplier ticker, Executor spare, @Nullable Executor all) {
-        this.isKept = isKept;
+    ListenerCalls(BooleanSupplier isDurable, LongSupplier ticker, Executor spare, @Nullable Executor all) {
+        this.isDurable = isDurable;
         this.ticker = ticker;
         this.spare = spare;
         this.all = all;
@@ -133,14 +133,14 @@ public final class ListenerCalls {
     }
 
     CallbackQueue forListeners(ListenerQueue.Merged rest) {
-        ListenerQueue callbacks = new ListenerQueue(isKept, new ForListeners(), rest);
+        ListenerQueue callbacks = new ListenerQueue(isDurable, new ForListeners(), rest);
         ofListeners = callbacks;
         queues.add(callbacks);
         return callbacks;
     }
 
     CallbackQueue forSink() {
-        CallbackQueue callbacks = new SinkQueue(isKept, ticker, spare, () -> network.get() != null);
+        CallbackQueue callbacks = new SinkQueue(isDurable, ticker, spare, () -> network.get() != null);
         queues.add(0, callbacks);
         return callbacks;
     }
@@ -150,20 +150,20 @@ public final class ListenerCalls {
     }
 
     /** Returns the queues that got new calls since the previous call. Callers hold the replica's lock. */
-    List<CallbackQueue> news() {
-        List<CallbackQueue> news = List.of();
+    List<CallbackQueue> withNewCalls() {
+        List<CallbackQueue> found = List.of();
         for (CallbackQueue callbacks : queues) {
-            if (!callbacks.takeNews()) {
+            if (!callbacks.takeNewCalls()) {
                 continue;
             }
-            if (news.isEmpty()) {
-                news = callbacks.alone;
+            if (found.isEmpty()) {
+                found = callbacks.alone;
             } else {
-                news = new ArrayList<>(news);
-                news.add(callbacks);
+                found = new ArrayList<>(found);
+                found.add(callbacks);
             }
         }
-        return news;
+        return found;
     }
 
     private final class ForListeners implements ListenerQueue.Executors {

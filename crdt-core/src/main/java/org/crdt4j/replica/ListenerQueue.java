@@ -74,8 +74,8 @@ final class ListenerQueue extends CallbackQueue {
     /* later calls belong to a change that is still being made */
     private long assigned;
 
-    ListenerQueue(BooleanSupplier isKept, Executors executors, Merged merged) {
-        super(isKept);
+    ListenerQueue(BooleanSupplier isDurable, Executors executors, Merged merged) {
+        super(isDurable);
         this.executors = executors;
         this.merged = merged;
     }
@@ -136,8 +136,8 @@ final class ListenerQueue extends CallbackQueue {
     }
 
     @Override
-    boolean takeNews() {
-        if (!super.takeNews()) {
+    boolean takeNewCalls() {
+        if (!super.takeNewCalls()) {
             return false;
         }
         lock.lock();

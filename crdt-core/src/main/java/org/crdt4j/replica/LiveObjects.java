@@ -177,9 +177,9 @@ final class LiveObjects implements ObjectAccess {
     /** Takes over a listener from the replica that this one replaces. It first receives the difference between the two. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
-        Backlog.Differences told = before.replicaLock.reading(
+        Backlog.Differences known = before.replicaLock.reading(
                 () -> new Backlog(before.state).differences(before.lookup.entry(object, type)));
-        return replicaLock.changing(() -> listeners.goOn(lookup.entry(object, type), told, listener));
+        return replicaLock.changing(() -> listeners.goOn(lookup.entry(object, type), known, listener));
     }
 
     @Override

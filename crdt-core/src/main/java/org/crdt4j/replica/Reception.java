@@ -83,8 +83,8 @@ final class Reception {
 
     private Reaction receiveNow(Incoming message) {
         Response response = apply(message);
-        retirement.succession().look();
-        rights.look();
+        retirement.succession().takeOrPassIdentities();
+        rights.answerRequests();
         listeners.flush();
         waiters.wake();
         journal.advanceIfDue(state, false);
@@ -93,11 +93,11 @@ final class Reception {
 
     private Response apply(Incoming incoming) {
         Message message = incoming.message(state);
-        Consumer<Message> keep = journal.keepsNothing()
+        Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            Response response = applyUnderAnyIdentity(message, keep);
+            Response response = applyUnderAnyIdentity(message, store);
             retirement.renewIfRetired();
             return response;
         } finally {
@@ -105,12 +105,12 @@ final class Reception {
         }
     }
 
-    private Response applyUnderAnyIdentity(Message message, Consumer<Message> keep) {
+    private Response applyUnderAnyIdentity(Message message, Consumer<Message> store) {
         try {
-            return synchronizer.receive(message, keep);
+            return synchronizer.receive(message, store);
         } catch (DuplicateReplicaException duplicate) { // nothing was changed
             retirement.leaveIdentity(duplicate);
-            return synchronizer.receive(message, keep);
+            return synchronizer.receive(message, store);
         }
     }
 }

@@ -239,7 +239,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public byte[] digest() {
         return replicaLock.changing(
                 () -> {
-                    lateWrites.look();
+                    lateWrites.checkClock();
                     state.counters().add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
                     retirement.followUp();
                     return replies.opening();
@@ -286,7 +286,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Iterator<byte[]> whole(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
-        lateWrites.look();
+        lateWrites.checkClock();
         return replies.whole(state.received().retirements().complete(seen));
     }
 

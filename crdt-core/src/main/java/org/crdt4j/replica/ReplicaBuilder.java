@@ -205,8 +205,8 @@ public final class ReplicaBuilder {
         return new ReplicaSettings(codec, clock, ticker, rules, batchLimits, clusterSecret);
     }
 
-    ListenerCalls listenerCalls(BooleanSupplier isKept) {
-        return new ListenerCalls(isKept, ticker, ForkJoinPool.commonPool(), listenerExecutor);
+    ListenerCalls listenerCalls(BooleanSupplier isDurable) {
+        return new ListenerCalls(isDurable, ticker, ForkJoinPool.commonPool(), listenerExecutor);
     }
 
     ReplicaBuilder batchLimits(BatchLimits newLimits) {

@@ -56,7 +56,7 @@ final class ReplicaLock {
 
     /* Inside an update or a query, the action is refused and nothing is called, since the lock is still held. */
     <R> R changing(Supplier<R> action, boolean fromPeer) {
-        List<CallbackQueue> told = List.of();
+        List<CallbackQueue> due = List.of();
         R result;
         try {
             synchronized (lock) {
@@ -64,12 +64,12 @@ final class ReplicaLock {
                 try {
                     result = inside(action);
                 } finally {
-                    told = calls.news();
+                    due = calls.withNewCalls();
                 }
             }
         } finally {
-            for (int index = 0; index < told.size(); index++) {
-                told.get(index).deliver(fromPeer);
+            for (int index = 0; index < due.size(); index++) {
+                due.get(index).deliver(fromPeer);
             }
         }
         journal.force();

@@ -211,7 +211,7 @@ final class RetirementCoordinator {
         long lastEvent = state.identity().lastEvent();
         state.become(next, 0);
         try {
-            journal.beginAnew(state);
+            journal.writeSnapshot(state);
         } catch (LimitExceededException refusal) {
             state.become(before, lastEvent);
             throw refusal;

@@ -167,7 +167,7 @@ final class RightsRequests {
     }
 
     /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. Callers hold the lock. */
-    void look() {
+    void answerRequests() {
         ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
         if (entry != null && !entry.clock().vector().equals(readAt)) {
             for (Object element : elements()) {

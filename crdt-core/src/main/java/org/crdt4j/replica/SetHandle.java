@@ -111,7 +111,7 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     }
 
     /**
-     * Returns whether the list is empty.
+     * Returns whether the set is empty.
      *
      * @return whether it has no elements
      */

@@ -18,8 +18,8 @@ final class SinkQueue extends CallbackQueue {
     private final BooleanSupplier hasNetwork;
 
     /** Creates a queue; the last argument says whether messages of peers arrive on a thread that must not wait for a sink. */
-    SinkQueue(BooleanSupplier isKept, LongSupplier ticker, Executor spare, BooleanSupplier hasNetwork) {
-        super(isKept);
+    SinkQueue(BooleanSupplier isDurable, LongSupplier ticker, Executor spare, BooleanSupplier hasNetwork) {
+        super(isDurable);
         this.ticker = ticker;
         this.spare = spare;
         this.hasNetwork = hasNetwork;

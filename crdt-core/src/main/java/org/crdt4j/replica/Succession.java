@@ -234,7 +234,7 @@ public final class Succession {
     }
 
     /** After a message, passes an identity on or adopts one, if that has become possible. Callers hold the lock. */
-    void look() {
+    void takeOrPassIdentities() {
         takeOver();
         if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
             newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));

@@ -83,12 +83,12 @@ final class Updates {
         }
     }
 
-    /** Adds a sink; a cautious one gets no events while earlier ones are unconfirmed and unsent. */
-    Subscription addSink(Consumer<? super LocalEvent> sink, boolean isCautious) {
+    /** Adds a sink; one for confirmed events only gets none while earlier ones are unconfirmed and unsent. */
+    Subscription addSink(Consumer<? super LocalEvent> sink, boolean onlyConfirmed) {
         Objects.requireNonNull(sink, "sink");
         synchronized (replicaLock.lock) {
             replicaLock.checkReady();
-            return isCautious ? sinks.add(sink, state.unconfirmed::areUnsent) : sinks.add(sink);
+            return onlyConfirmed ? sinks.add(sink, state.unconfirmed::areUnsent) : sinks.add(sink);
         }
     }
 
@@ -189,7 +189,7 @@ final class Updates {
         }
     }
 
-    /* The usual case: no storage or sink needs the event now, so it is only encoded when a peer requests it. */
+    /* If no storage or sink needs the event now, it is only encoded when a peer requests it. */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean recordUnwritten(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
         if (!journal.keepsNothing()
@@ -265,10 +265,10 @@ final class Updates {
     /* A sendable event. It is encoded when the storage or a sink needs it, or immediately if encoding could fail. */
     private final class Announcement implements Supplier<byte[]> {
 
-        final Message.Fresh event;
+        final Message.AnyPush event;
         private byte @Nullable [] message;
 
-        Announcement(Message.Fresh event) {
+        Announcement(Message.AnyPush event) {
             this.event = event;
             if (!(event instanceof Message.Push push && isShort(push.row()))) {
                 message = replies.encode(event);
@@ -300,7 +300,7 @@ final class Updates {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Announcement push(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
         byte[] content = state.codec().plain().encode(entry.type().format(), delta);
-        Message.Row row = Message.Row.fresh(entry.name(), entry.type(), content);
+        Message.Row row = Message.Row.ofDelta(entry.name(), entry.type(), content);
         return new Announcement(new Message.Push(state.id(), step.eventBefore + 1, step.last(), step.previous(), row));
     }
 
@@ -370,7 +370,7 @@ final class Updates {
                     entry.clock().contiguous(state.id()),
                     state.received().floor().get(state.id()));
             byte[] content = state.codec().plain().encode(entry.type().format(), delta);
-            return new Message.Part(previous, last, Message.Row.fresh(entry.name(), entry.type(), content));
+            return new Message.Part(previous, last, Message.Row.ofDelta(entry.name(), entry.type(), content));
         }
 
         void apply(ReplicaState state) {
@@ -398,7 +398,7 @@ final class Updates {
                 : Optional.of(new Part<>(change.entry, delta, state.identity().nextEvent()));
     }
 
-    private Message.Fresh message(List<Part<?, ?, ?>> parts, long eventBefore) {
+    private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
         List<Message.Part> messages =
                 parts.stream().map(part -> part.message(state)).toList();
         Message.Part only = messages.get(0);
@@ -409,7 +409,7 @@ final class Updates {
                         state.id(), eventBefore + 1, state.identity().lastEvent(), messages);
     }
 
-    private void complete(List<Part<?, ?, ?>> parts, Message.Fresh message) {
+    private void complete(List<Part<?, ?, ?>> parts, Message.AnyPush message) {
         parts.forEach(part -> part.apply(state));
         state.received().fill(state.id(), state.identity().lastEvent());
         if (message instanceof Message.AtomicPush push) {

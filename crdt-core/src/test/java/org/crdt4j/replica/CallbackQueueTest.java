@@ -58,7 +58,7 @@ class CallbackQueueTest {
 
     private void change(boolean fromPeer, Runnable... calls) {
         List.of(calls).forEach(callbacks::add);
-        assertTrue(callbacks.takeNews());
+        assertTrue(callbacks.takeNewCalls());
         callbacks.deliver(fromPeer);
     }
 

@@ -266,8 +266,8 @@ class OperationHandlesTest {
         Talk.among(late, eu, us);
         assertEquals(folders(late).value(), folders(us).value());
         assertEquals(folders(late).value(), folders(eu).value());
-        boolean hasNews = folders(us).read(tree -> tree.contains("c"));
-        assertTrue(hasNews);
+        boolean hasNewCalls = folders(us).read(tree -> tree.contains("c"));
+        assertTrue(hasNewCalls);
         assertEquals(Map.of(), us.stats().refused());
     }
 }

@@ -78,7 +78,7 @@ class ReplicaProtocolTest {
 
     @Test
     void versionOfManyReplicas_isToldOnlyToWhoHasAnother() {
-        for (int id = 10; id <= 10 + BatchLimits.STANDARD.toldOrigins(); id++) {
+        for (int id = 10; id <= 10 + BatchLimits.STANDARD.listedOrigins(); id++) {
             Replica writer = replica(id).open();
             us.receive(Talk.push(
                     writer, replica -> replica.set("tags").add(replica.id().toString())));

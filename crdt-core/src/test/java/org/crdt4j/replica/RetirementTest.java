@@ -303,7 +303,7 @@ class RetirementTest {
         String text = new Retirements.Retirement(asia.id(), Long.MAX_VALUE, forger, 1).toText();
         byte[] content =
                 Codec.standard().plain().encode(GrowOnlySet.<String>type().format(), forged.add(text));
-        Message.Row row = Message.Row.fresh(Retirements.OBJECT, GrowOnlySet.type(), content);
+        Message.Row row = Message.Row.ofDelta(Retirements.OBJECT, GrowOnlySet.type(), content);
         eu.receive(Talk.encode(new Message.Push(forger, 1, 1, 0, row)));
         Talk.among(eu, us);
         countIn(asia);

@@ -33,7 +33,7 @@ public final class Journal {
 
     private volatile boolean failed;
     private volatile @Nullable Throwable reason;
-    private @Nullable RuntimeException untold;
+    private @Nullable RuntimeException unreported;
 
     public Journal(JournalStorage storage) {
         this.storage = storage;
@@ -79,7 +79,7 @@ public final class Journal {
     /** Returns when all appended records are durable. Must be called before they are published. Thread-safe. */
     public void force() {
         if (failed) {
-            RuntimeException failure = takeUntold();
+            RuntimeException failure = takeUnreported();
             if (failure != null) {
                 throw failure;
             }
@@ -98,15 +98,15 @@ public final class Journal {
             return true;
         } catch (RuntimeException failure) { // thrown by the next call of force
             synchronized (this) {
-                untold = failure;
+                unreported = failure;
             }
             return false;
         }
     }
 
-    private synchronized @Nullable RuntimeException takeUntold() {
-        RuntimeException failure = untold;
-        untold = null;
+    private synchronized @Nullable RuntimeException takeUnreported() {
+        RuntimeException failure = unreported;
+        unreported = null;
         return failure;
     }
 
@@ -147,16 +147,16 @@ public final class Journal {
     /**
      * Does the work of the current snapshot that needs no lock of the replica.
      *
-     * @param isPatient whether another thread can be expected to do it
+     * @param mayDefer whether another thread can be expected to do it
      */
-    public void work(boolean isPatient) {
+    public void work(boolean mayDefer) {
         Checkpoint current = checkpoint;
         LargePart awaited = current == null ? null : current.awaited();
         if (awaited == null) {
             return;
         }
         JournalStorage.Snapshot begun = writer; // briefly null while the first portion is written
-        if (!isPatient) {
+        if (!mayDefer) {
             awaited.make();
         } else if (begun != null && awaited.pass()) {
             begun.execute(awaited::make);
@@ -177,11 +177,11 @@ public final class Journal {
     /**
      * Writes a portion of a snapshot if one is due; returns whether it was.
      *
-     * @param isPatient whether to leave that to a later change if the storage is busy
+     * @param mayDefer whether to leave that to a later change if the storage is busy
      */
-    public boolean advanceIfDue(ReplicaState state, boolean isPatient) {
+    public boolean advanceIfDue(ReplicaState state, boolean mayDefer) {
         boolean due = isDue();
-        if (due && isStorageReady(isPatient)) {
+        if (due && isStorageReady(mayDefer)) {
             try {
                 advance(state);
             } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
@@ -192,10 +192,10 @@ public final class Journal {
     }
 
     /* a storage cannot start a snapshot while the previous one is being written to disk */
-    private boolean isStorageReady(boolean isPatient) {
+    private boolean isStorageReady(boolean mayDefer) {
         JournalStorage.Snapshot begun = writer;
         JournalStorage.Snapshot last = completed;
-        return begun != null ? !isPatient || begun.isReady() : last == null || last.isReady();
+        return begun != null ? !mayDefer || begun.isReady() : last == null || last.isReady();
     }
 
     /** Returns when the last completed snapshot is durable. */
@@ -207,7 +207,7 @@ public final class Journal {
     }
 
     /** Writes a whole snapshot of the current state at once. */
-    public void beginAnew(ReplicaState state) {
+    public void writeSnapshot(ReplicaState state) {
         giveUp();
         isNeeded = true;
         try {
@@ -221,10 +221,10 @@ public final class Journal {
         }
     }
 
-    /** Like {@link #beginAnew}, for a state that the stored records no longer lead to. If that is not possible, the storage has failed. */
+    /** Like {@link #writeSnapshot}, for a state that the stored records no longer lead to. If that is not possible, the storage has failed. */
     public void replaceAll(ReplicaState state) {
         areRecordsObsolete = true;
-        guarded(() -> beginAnew(state));
+        guarded(() -> writeSnapshot(state));
         areRecordsObsolete = false;
     }
 

@@ -201,7 +201,7 @@ public final class Recovery {
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
             newClasses.forEach(record -> journal.append(() -> record));
         } else {
-            journal.beginAnew(state);
+            journal.writeSnapshot(state);
         }
         return before;
     }

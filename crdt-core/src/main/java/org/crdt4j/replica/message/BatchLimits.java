@@ -10,7 +10,7 @@ import org.crdt4j.codec.Codec;
  * @param namesPerRange the number of names per fingerprint in a scan
  * @param wholeDots an object with more dots is sent as the part that the peer lacks, not whole
  * @param listedRuns if the dots left out of such a row form more runs, they are summarised instead of listed
- * @param toldOrigins a version with more origins is sent only to peers whose version differs
+ * @param listedOrigins a version with more origins is sent only to peers whose version differs
  * @param partBytes a larger object is sent and stored in parts
  * @param partDots the maximum number of dots in a part
  * @param recentEvents the number of recent pushes that are kept for peers that have missed a few
@@ -20,7 +20,7 @@ public record BatchLimits(
         int namesPerRange,
         int wholeDots,
         int listedRuns,
-        int toldOrigins,
+        int listedOrigins,
         int partBytes,
         int partDots,
         int recentEvents) {
@@ -28,16 +28,16 @@ public record BatchLimits(
     public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 512, 32, 1 << 20, 1 << 14, 4_096);
 
     public BatchLimits(int rowBytes, int namesPerRange, int wholeDots) {
-        this(rowBytes, namesPerRange, wholeDots, STANDARD.listedRuns, STANDARD.toldOrigins);
+        this(rowBytes, namesPerRange, wholeDots, STANDARD.listedRuns, STANDARD.listedOrigins);
     }
 
-    public BatchLimits(int rowBytes, int namesPerRange, int wholeDots, int listedRuns, int toldOrigins) {
+    public BatchLimits(int rowBytes, int namesPerRange, int wholeDots, int listedRuns, int listedOrigins) {
         this(
                 rowBytes,
                 namesPerRange,
                 wholeDots,
                 listedRuns,
-                toldOrigins,
+                listedOrigins,
                 STANDARD.partBytes,
                 STANDARD.partDots,
                 STANDARD.recentEvents);
@@ -50,12 +50,13 @@ public record BatchLimits(
 
     /** Returns a copy with other limits for parts. */
     public BatchLimits withParts(int bytes, int dots) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedRuns, toldOrigins, bytes, dots, recentEvents);
+        return new BatchLimits(
+                rowBytes, namesPerRange, wholeDots, listedRuns, listedOrigins, bytes, dots, recentEvents);
     }
 
     /** Returns a copy that keeps another number of recent events. */
     public BatchLimits withRecentEvents(int events) {
         return new BatchLimits(
-                rowBytes, namesPerRange, wholeDots, listedRuns, toldOrigins, partBytes, partDots, events);
+                rowBytes, namesPerRange, wholeDots, listedRuns, listedOrigins, partBytes, partDots, events);
     }
 }

@@ -104,7 +104,7 @@ public sealed interface Message {
         }
 
         /** Returns the row of a push, whose content is a delta. */
-        public static Row fresh(String name, CrdtType<?, ?, ?> type, byte[] content) {
+        public static Row ofDelta(String name, CrdtType<?, ?, ?> type, byte[] content) {
             return new Row(name, type.name(), VersionVector.empty(), CausalContext.empty(), content);
         }
     }
@@ -221,11 +221,11 @@ public sealed interface Message {
      */
     record Again(AnswerId answer, List<Integer> indexes) implements Message {}
 
-    /** A pushed event. */
-    sealed interface Fresh extends Message, FreshEvent {
+    /** A pushed event: a {@link Push} on one object, or an {@link AtomicPush} on several. */
+    sealed interface AnyPush extends Message, PushedEvent {
 
         @Override
-        default Fresh written() {
+        default AnyPush written() {
             return this;
         }
 
@@ -245,7 +245,7 @@ public sealed interface Message {
      *
      * @param events the events, at least one
      */
-    record Events(List<Fresh> events) implements Message {}
+    record Events(List<AnyPush> events) implements Message {}
 
     /**
      * A pushed event on one object.
@@ -256,7 +256,7 @@ public sealed interface Message {
      * @param previous the origin's previous event on this object
      * @param row the object's name and type, and the delta as content; the clock is empty
      */
-    record Push(ReplicaId origin, long first, long last, long previous, Row row) implements Fresh {
+    record Push(ReplicaId origin, long first, long last, long previous, Row row) implements AnyPush {
 
         @Override
         public List<Part> parts() {
@@ -282,7 +282,7 @@ public sealed interface Message {
      * @param last its last number
      * @param parts its part on each object, at least two
      */
-    record AtomicPush(ReplicaId origin, long first, long last, List<Part> parts) implements Fresh {
+    record AtomicPush(ReplicaId origin, long first, long last, List<Part> parts) implements AnyPush {
 
         public AtomicEvents.Event event() {
             return new AtomicEvents.Event(

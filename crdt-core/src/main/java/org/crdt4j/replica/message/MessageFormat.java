@@ -186,7 +186,7 @@ public final class MessageFormat implements WireFormat<Message> {
     }
 
     private static Message readEvents(WireInput in) {
-        List<Message.Fresh> events = new ArrayList<>();
+        List<Message.AnyPush> events = new ArrayList<>();
         for (int left = in.readSize(); left > 0; left--) {
             long kind = in.readCount();
             if (kind != 5 && kind != 10) {
@@ -332,7 +332,7 @@ public final class MessageFormat implements WireFormat<Message> {
         return new Message.Mark(readInt(in), in.readCount(), CONTEXT.read(in), VECTOR.read(in));
     }
 
-    private static Message.Fresh readPush(WireInput in) {
+    private static Message.AnyPush readPush(WireInput in) {
         var origin = in.readReplica();
         long first = in.readCount();
         long more = in.readCount();
@@ -356,7 +356,7 @@ public final class MessageFormat implements WireFormat<Message> {
         }
     }
 
-    private static Message.Fresh readAtomicPush(WireInput in) {
+    private static Message.AnyPush readAtomicPush(WireInput in) {
         ReplicaId origin = in.readReplica();
         long first = in.readCount();
         long more = in.readCount();

@@ -28,7 +28,7 @@ public record UnwrittenEvent<D extends Delta<D>>(
         CrdtType<?, D, ?> type,
         D delta,
         Codec codec)
-        implements FreshEvent {
+        implements PushedEvent {
 
     private static final int LENGTH = 64;
 
@@ -40,6 +40,6 @@ public record UnwrittenEvent<D extends Delta<D>>(
     @Override
     public Message.Push written() {
         byte[] content = codec.encode(type.format(), delta);
-        return new Message.Push(origin, first, last, previous, Message.Row.fresh(name, type, content));
+        return new Message.Push(origin, first, last, previous, Message.Row.ofDelta(name, type, content));
     }
 }

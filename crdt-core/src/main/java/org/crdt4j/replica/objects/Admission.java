@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public record Admission(Codec codec, HybridClock clock, ReplicaId id, String object) {
 
     /* the overhead of a message for names, dots and times; the object's name adds up to three bytes per character */
-    private static final int BESIDES = 512;
+    private static final int OVERHEAD = 512;
 
     /* a short text takes up to three bytes per character, and a short header */
     private static final int SHORT_TEXT = 64;
@@ -102,7 +102,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
 
     private int mostBytes() {
         int longest = codec.limits().maxMessageBytes();
-        return longest - Math.min(BESIDES, longest / 4) - 3 * object.length();
+        return longest - Math.min(OVERHEAD, longest / 4) - 3 * object.length();
     }
 
     private void check(WireFormat<Object> format, Object value) {

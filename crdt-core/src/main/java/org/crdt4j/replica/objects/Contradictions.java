@@ -57,7 +57,7 @@ public final class Contradictions {
 
     /* compares the peer's last event of this replica on the object with the event that has this number here */
     private boolean lastEventDiffers(ObjectEntry<?, ?, ?> entry, Message.Row row, long last) {
-        Message.Fresh event = state.history().recent().find(state.id(), last);
+        Message.AnyPush event = state.history().recent().find(state.id(), last);
         if (event == null) {
             return false;
         }

@@ -136,10 +136,10 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         int[] runs = {0};
         removed.forEachInterval((origin, low, high) -> runs[0]++);
         /* the sender has dropped the object in the meantime, so its clock does not cover all its removals */
-        boolean isUntold = before.origins().stream()
+        boolean isIncomplete = before.origins().stream()
                 .anyMatch(origin ->
                         before.get(origin) > row.clock().get(origin) && senderSaw.covers(origin, before.get(origin)));
-        if (isUntold || runs[0] > RemovalLog.MOST / 2) {
+        if (isIncomplete || runs[0] > RemovalLog.MOST / 2) {
             removals = null;
             return;
         }

@@ -18,12 +18,12 @@ public final class EarlyEvents {
     public static final int MOST = 4_096;
     private static final long MOST_BYTES = 4 << 20;
 
-    private final Map<ReplicaId, NavigableMap<Long, Message.Fresh>> waiting = new TreeMap<>();
+    private final Map<ReplicaId, NavigableMap<Long, Message.AnyPush>> waiting = new TreeMap<>();
     private int size;
     private long bytes;
 
     /** Adds an event; returns false if it is a duplicate or there is no room. */
-    public boolean add(Message.Fresh event) {
+    public boolean add(Message.AnyPush event) {
         long length = event.length();
         if (size == MOST || length > MOST_BYTES - bytes) {
             return false;
@@ -42,7 +42,7 @@ public final class EarlyEvents {
     }
 
     /** Removes the events that no longer have to wait, in the order of each origin. */
-    public void release(Predicate<Message.Fresh> isDone) {
+    public void release(Predicate<Message.AnyPush> isDone) {
         int before;
         do {
             before = size;
@@ -51,7 +51,7 @@ public final class EarlyEvents {
         } while (size < before && size > 0); // events of several origins may wait for each other
     }
 
-    private void release(NavigableMap<Long, Message.Fresh> events, Predicate<Message.Fresh> isDone) {
+    private void release(NavigableMap<Long, Message.AnyPush> events, Predicate<Message.AnyPush> isDone) {
         while (!events.isEmpty() && isDone.test(events.firstEntry().getValue())) {
             bytes -= events.pollFirstEntry().getValue().length();
             size--;

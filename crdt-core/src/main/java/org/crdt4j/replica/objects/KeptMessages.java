@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages about one object that are not applied yet, in the order of arrival. Not thread-safe. */
 public final class KeptMessages {
 
-    /* Each is a protocol message about this object only, except for events on several objects: Rows has the object as a peer had it, Fresh has an
+    /* Each is a protocol message about this object only, except for events on several objects: Rows has the object as a peer had it, AnyPush has an
      * event, and RangeRows without a row says that a peer had nothing of the object. Messages may arrive late and in any order, so each stays
      * valid whenever it is applied, here or at another replica.
      *
@@ -127,7 +127,7 @@ public final class KeptMessages {
         if (messages.stream().anyMatch(each -> replaces(each, message))) {
             return;
         }
-        if (leftOut(message).isEmpty() && !(message instanceof Message.Fresh)) {
+        if (leftOut(message).isEmpty() && !(message instanceof Message.AnyPush)) {
             messages.removeIf(each -> replaces(message, each));
             messages.add(0, message); // the remaining messages may depend on the dropped ones
         } else {
@@ -149,12 +149,12 @@ public final class KeptMessages {
                     .mapToLong(content -> content.length)
                     .sum();
         }
-        return message instanceof Message.Fresh event ? event.length() : 0;
+        return message instanceof Message.AnyPush event ? event.length() : 0;
     }
 
     /* whether the sender of the later had seen the earlier, and leaves out nothing that only the earlier contains */
     private boolean replaces(Message later, Message earlier) {
-        if (later instanceof Message.Fresh || !seenBy(later).covers(seenBy(earlier))) {
+        if (later instanceof Message.AnyPush || !seenBy(later).covers(seenBy(earlier))) {
             return false;
         }
         CausalContext leftOut = leftOut(later);
@@ -169,10 +169,10 @@ public final class KeptMessages {
         if (message instanceof Message.Rows rows) {
             return CausalContext.of(rows.rows().get(0).clock()).minus(leftOut(rows));
         }
-        return message instanceof Message.Fresh event ? numbers(event) : CausalContext.empty();
+        return message instanceof Message.AnyPush event ? numbers(event) : CausalContext.empty();
     }
 
-    private static CausalContext numbers(Message.Fresh event) {
+    private static CausalContext numbers(Message.AnyPush event) {
         return new CausalContext.Builder()
                 .add(event.origin(), event.first(), event.last())
                 .build();
@@ -189,12 +189,12 @@ public final class KeptMessages {
         } else if (message instanceof Message.RangeRows absence) {
             return absence.seen();
         }
-        Message.Fresh event = (Message.Fresh) message;
+        Message.AnyPush event = (Message.AnyPush) message;
         return VersionVector.of(event.origin(), partOf(event).last());
     }
 
     /** Returns the part of an event on this object. */
-    public Message.Part partOf(Message.Fresh event) {
+    public Message.Part partOf(Message.AnyPush event) {
         return event.parts().stream()
                 .filter(part -> part.row().name().equals(name))
                 .findFirst()
@@ -222,7 +222,7 @@ public final class KeptMessages {
         for (Message message : messages) {
             if (message instanceof Message.Rows rows) {
                 contents.addAll(contentsOf(rows));
-            } else if (message instanceof Message.Fresh event) {
+            } else if (message instanceof Message.AnyPush event) {
                 contents.add(partOf(event).row().content());
             }
         }
@@ -279,7 +279,7 @@ public final class KeptMessages {
     private CausalContext dropped() {
         CausalContext dropped = CausalContext.empty();
         for (Message message : messages) {
-            if (!(message instanceof Message.Fresh) && leftOut(message).isEmpty()) {
+            if (!(message instanceof Message.AnyPush) && leftOut(message).isEmpty()) {
                 dropped = dropped.join(CausalContext.of(seenBy(message)).minus(brought(message)));
             }
         }
@@ -293,7 +293,7 @@ public final class KeptMessages {
     private CausalContext events() {
         CausalContext events = CausalContext.empty();
         for (Message message : messages) {
-            if (message instanceof Message.Fresh event) {
+            if (message instanceof Message.AnyPush event) {
                 events = events.join(numbers(event));
             }
         }
@@ -305,9 +305,9 @@ public final class KeptMessages {
             VersionVector peerSaw,
             Message.AnswerId answer,
             Supplier<Message.AnswerId> largeRows,
-            UnaryOperator<Message.Fresh> alone) {
+            UnaryOperator<Message.AnyPush> alone) {
         List<Message> missing = new ArrayList<>();
-        List<Message.Fresh> events = new ArrayList<>();
+        List<Message.AnyPush> events = new ArrayList<>();
         CausalContext before = CausalContext.empty();
         for (Message message : messages) {
             CausalContext known = before;
@@ -315,7 +315,7 @@ public final class KeptMessages {
             if (peerSaw.covers(seenBy(message))) {
                 continue;
             }
-            if (message instanceof Message.Fresh event) {
+            if (message instanceof Message.AnyPush event) {
                 events.add(alone.apply(event));
             } else if (message instanceof Message.Rows rows) {
                 flush(events, missing);
@@ -343,7 +343,7 @@ public final class KeptMessages {
      * Returns the event of the same origin that a peer needs before a kept one. It may be earlier than the author states, if the events in
      * between were dropped with the empty object.
      */
-    public long previous(Message.Fresh event, Message.Part part) {
+    public long previous(Message.AnyPush event, Message.Part part) {
         long previous = 0;
         for (Message message : messages) {
             if (message == event) {
@@ -351,7 +351,7 @@ public final class KeptMessages {
             }
             if (message instanceof Message.Rows rows) {
                 previous = Math.max(previous, rows.rows().get(0).clock().get(event.origin()));
-            } else if (message instanceof Message.Fresh before
+            } else if (message instanceof Message.AnyPush before
                     && before.origin().equals(event.origin())) {
                 previous = Math.max(previous, partOf(before).last());
             }
@@ -359,7 +359,7 @@ public final class KeptMessages {
         return Math.min(previous, part.previous());
     }
 
-    private static void flush(List<Message.Fresh> events, List<Message> missing) {
+    private static void flush(List<Message.AnyPush> events, List<Message> missing) {
         if (!events.isEmpty()) {
             missing.add(new Message.Events(List.copyOf(events)));
             events.clear();

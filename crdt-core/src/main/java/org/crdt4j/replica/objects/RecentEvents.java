@@ -7,8 +7,8 @@ import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.replica.message.FreshEvent;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.PushedEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The latest pushed events, for peers that have missed a few. Not thread-safe. */
@@ -22,7 +22,7 @@ public final class RecentEvents {
     private static final int FEWEST = 16;
 
     /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
-    private @Nullable FreshEvent[] events = new FreshEvent[FEWEST];
+    private @Nullable PushedEvent[] events = new PushedEvent[FEWEST];
     private int[] lengths = new int[FEWEST];
     private final int most;
     private int first;
@@ -39,7 +39,7 @@ public final class RecentEvents {
     }
 
     /** Adds an event, and evicts the oldest ones if necessary. */
-    public void add(FreshEvent event) {
+    public void add(PushedEvent event) {
         if (most == 0) {
             return;
         } else if (size == most) {
@@ -69,7 +69,7 @@ public final class RecentEvents {
     }
 
     private void grow() {
-        @Nullable FreshEvent[] longer = new FreshEvent[2 * size];
+        @Nullable PushedEvent[] longer = new PushedEvent[2 * size];
         int[] theirLengths = new int[2 * size];
         for (int index = 0; index < size; index++) {
             longer[index] = events[at(index)];
@@ -93,7 +93,7 @@ public final class RecentEvents {
      * @param pull the peer's request
      * @param received the events that this replica has
      */
-    public List<Message.Fresh> missedBy(Message.Pull pull, CausalContext received) {
+    public List<Message.AnyPush> missedBy(Message.Pull pull, CausalContext received) {
         CausalContext beyond = pull.beyond();
         if (beyond == null) {
             return List.of();
@@ -116,9 +116,9 @@ public final class RecentEvents {
     }
 
     /** Returns the event that includes a number; null if it is not kept. */
-    public Message.@Nullable Fresh find(ReplicaId origin, long number) {
+    public Message.@Nullable AnyPush find(ReplicaId origin, long number) {
         for (int index = 0; index < size; index++) {
-            FreshEvent event = events[at(index)];
+            PushedEvent event = events[at(index)];
             if (event != null && event.origin().equals(origin) && event.first() <= number && number <= event.last()) {
                 return event.written();
             }
@@ -127,11 +127,11 @@ public final class RecentEvents {
     }
 
     /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */
-    public List<Message.Fresh> find(CausalContext numbers) {
-        List<Message.Fresh> found = new ArrayList<>();
+    public List<Message.AnyPush> find(CausalContext numbers) {
+        List<Message.AnyPush> found = new ArrayList<>();
         long count = 0;
         for (int index = 0; index < size; index++) {
-            FreshEvent event = events[at(index)];
+            PushedEvent event = events[at(index)];
             if (event != null && numbers.covers(event.origin(), event.last())) {
                 try {
                     found.add(event.written());

@@ -25,7 +25,7 @@ public final class ReplicaState {
      * I1 version[o] >= n: every event of o up to n is reflected on every object.
      * I2 per object and origin, what is reflected is a prefix (the object's clock).
      * I3 each event between floor and version is indexed, or superseded by a later event on its object.
-     * I4 version covers a retirement: it covers all that this one says was there of the retired replica. */
+     * I4 if the version covers a retirement, it covers the retired replica up to the event that the retirement names. */
 
     private final ReplicaSettings settings;
     private final LocalIdentity identity;

@@ -37,7 +37,7 @@ public class SyncRules {
     }
 
     /** Whether an event is too early, because the previous one of its origin on the same object has not arrived. */
-    public boolean isHole(long previous, long known) {
+    public boolean isMissing(long previous, long known) {
         return previous > known;
     }
 
@@ -92,7 +92,7 @@ public class SyncRules {
     }
 
     /** Whether another replica has used this identity, or this replica has lost events. */
-    public boolean isDuplicate(long heardOfOwnEvents, long ownEvents) {
-        return heardOfOwnEvents > ownEvents;
+    public boolean isDuplicate(long ownEventsAtPeer, long ownEvents) {
+        return ownEventsAtPeer > ownEvents;
     }
 }

@@ -23,7 +23,7 @@ public final class Visibility {
     private final SyncRules rules;
     private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>();
     private final Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = new ConcurrentHashMap<>();
-    private Consumer<ObjectEntry<?, ?, ?>> look = entry -> {};
+    private Consumer<ObjectEntry<?, ?, ?>> beforeChange = entry -> {};
     private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
 
     Visibility(SyncRules rules) {
@@ -31,8 +31,8 @@ public final class Visibility {
     }
 
     /** Sets an action that receives each object before it is changed. */
-    public void beforeChanges(Consumer<ObjectEntry<?, ?, ?>> newLook) {
-        look = newLook;
+    public void beforeChanges(Consumer<ObjectEntry<?, ?, ?>> action) {
+        beforeChange = action;
     }
 
     /** Sets a second such action; null for none. */
@@ -42,7 +42,7 @@ public final class Visibility {
 
     /** Closes an object to readers until {@link #publish}, so that it can be changed. */
     public void close(ObjectEntry<?, ?, ?> entry) {
-        look.accept(entry);
+        beforeChange.accept(entry);
         if (watcher != null) {
             watcher.accept(entry);
         }

@@ -40,7 +40,7 @@ final class AnswerReceiver {
         this.arrivals = arrivals;
     }
 
-    Response onRows(Message.Rows rows, Consumer<Message> keep) {
+    Response onRows(Message.Rows rows, Consumer<Message> store) {
         claims.check(rows.header());
         claims.check(rows.rows());
         if (isPartOfMore(rows.links())) {
@@ -55,15 +55,15 @@ final class AnswerReceiver {
         if (joined.size() == rows.rows().size()) {
             progress.joined(rows.index());
             boolean isAsItCame = rows.rows().stream().allMatch(row -> row.summary() == null);
-            keep.accept(
+            store.accept(
                     isAsItCame
                             ? rows
                             : new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
         } else if (!joined.isEmpty()) {
-            keep.accept(new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
+            store.accept(new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
         }
         joins.note(rows.links());
-        completed(rows.answer(), progress, keep);
+        completed(rows.answer(), progress, store);
         if (listed.size() < rows.rows().size()) {
             return Response.replying(List.of(replies.pullLists()));
         }
@@ -83,7 +83,7 @@ final class AnswerReceiver {
         return links != null && !state.version().covers(claims.seenBy(links.since()));
     }
 
-    Response onAdvance(Message.Advance advance, Consumer<Message> keep) {
+    Response onAdvance(Message.Advance advance, Consumer<Message> store) {
         claims.check(advance.header());
         AnswerProgress progress = answers.computeIfAbsent(advance.answer(), id -> new AnswerProgress());
         progress.end(new Message.Advance(
@@ -93,7 +93,7 @@ final class AnswerReceiver {
                 claims.seenBy(advance.header()),
                 advance.beyond(),
                 advance.isRepeatable()));
-        completed(advance.answer(), progress, keep);
+        completed(advance.answer(), progress, store);
         boolean isDone = state.version().covers(claims.seenBy(advance.header()));
         List<Integer> lost = isDone || !isMadeForThis(advance) ? List.of() : progress.lost();
         Response response = lost.isEmpty()
@@ -102,11 +102,11 @@ final class AnswerReceiver {
         return response.waiting(answers.containsKey(advance.answer()));
     }
 
-    private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> keep) {
+    private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> store) {
         Message.Advance end = progress.end();
         if (end != null && state.settings().rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
             answers.remove(answer);
-            joins.advanceTo(end.header(), keep);
+            joins.advanceTo(end.header(), store);
         }
     }
 

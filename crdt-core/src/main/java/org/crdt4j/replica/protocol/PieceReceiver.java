@@ -29,22 +29,22 @@ public final class PieceReceiver {
      *
      * @param piece the piece
      * @param header the sender's version
-     * @param keep receives the messages to store
+     * @param store receives the messages to store
      * @return the row's place in an answer if this piece completed the row and it was joined; otherwise null
      */
     @Nullable
-    Message receive(Message.Piece piece, VersionVector header, Consumer<Message> keep) {
+    Message receive(Message.Piece piece, VersionVector header, Consumer<Message> store) {
         try {
             HybridTimestamp notAfter = state.settings().clock().latestAcceptable();
             if (!state.objects().assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
                 return null;
             }
             if (!piece.isLast()) {
-                keep.accept(piece);
+                store.accept(piece);
             }
             if (state.objects().assemblies().isComplete(piece.whole())) {
                 Message.Piece last = state.objects().assemblies().last(piece.whole());
-                return join(last, header, keep) ? last.closing() : null;
+                return join(last, header, store) ? last.closing() : null;
             }
         } catch (CrdtException refusal) {
             state.counters().refused(refusal);
@@ -52,10 +52,10 @@ public final class PieceReceiver {
         return null;
     }
 
-    private boolean join(Message.Piece last, VersionVector header, Consumer<Message> keep) {
+    private boolean join(Message.Piece last, VersionVector header, Consumer<Message> store) {
         boolean joined = join(last, header);
         if (joined) {
-            keep.accept(last);
+            store.accept(last);
             noteRemovals(last);
             state.counters().add(Metric.ROWS_JOINED);
             state.visibility().publish();

@@ -57,7 +57,7 @@ final class PushReceiver {
             this.context = context;
         }
 
-        abstract void join(Message.Fresh event);
+        abstract void join(Message.AnyPush event);
     }
 
     private final class Applied<T extends Crdt<D, C>, D extends Delta<D>, C> extends Part {
@@ -72,17 +72,17 @@ final class PushReceiver {
         }
 
         @Override
-        void join(Message.Fresh event) {
+        void join(Message.AnyPush event) {
             LateTimes.note(state.settings().clock(), object, content.latestTimestamp());
             state.join(object, content.value(), event.origin(), message.last());
         }
     }
 
-    private final class Kept extends Part {
+    private final class Unreadable extends Part {
 
         private final IncompatibleTypeException reason;
 
-        Kept(
+        Unreadable(
                 ObjectEntry<?, ?, ?> entry,
                 Message.Part message,
                 CausalContext context,
@@ -92,27 +92,27 @@ final class PushReceiver {
         }
 
         @Override
-        void join(Message.Fresh event) {
+        void join(Message.AnyPush event) {
             unreadable.keep(entry, event, message, reason);
         }
     }
 
     /** Handles a push. */
-    Response onPush(Message.Fresh push, Consumer<Message> keep) {
+    Response onPush(Message.AnyPush push, Consumer<Message> store) {
         checkAuthor(push);
-        return joinOrKeep(push, keep);
+        return joinOrHold(push, store);
     }
 
     /** Applies the early events whose dependencies have arrived. */
-    void releaseEarly(Consumer<Message> keep) {
+    void releaseEarly(Consumer<Message> store) {
         if (!state.history().early().isEmpty()) {
-            state.history().early().release(event -> isDone(event, keep));
+            state.history().early().release(event -> isDone(event, store));
         }
     }
 
     /* an early event is forwarded too: other peers may have what it waits for */
-    private Response joinOrKeep(Message.Fresh event, Consumer<Message> keep) {
-        Response response = join(event, keep);
+    private Response joinOrHold(Message.AnyPush event, Consumer<Message> store) {
+        Response response = join(event, store);
         if (response.grew()) {
             scans.forget(event);
             state.history().recent().add(event);
@@ -123,11 +123,11 @@ final class PushReceiver {
     }
 
     /** Handles the events that a peer has sent again. A refused one does not block the others. */
-    Response onEvents(Message.Events events, Consumer<Message> keep) {
+    Response onEvents(Message.Events events, Consumer<Message> store) {
         boolean grew = false;
-        for (Message.Fresh event : events.events()) {
+        for (Message.AnyPush event : events.events()) {
             try {
-                grew |= joinOrKeep(event, keep).grew();
+                grew |= joinOrHold(event, store).grew();
             } catch (DuplicateReplicaException duplicate) {
                 throw duplicate; // all are received again under another identity
             } catch (CrdtException refusal) {
@@ -139,12 +139,12 @@ final class PushReceiver {
     }
 
     /* whether an early event has now been applied, or never will be */
-    private boolean isDone(Message.Fresh event, Consumer<Message> keep) {
+    private boolean isDone(Message.AnyPush event, Consumer<Message> store) {
         if (isEarly(event)) {
             return false;
         }
         try {
-            Response response = joinOrKeep(event, keep);
+            Response response = joinOrHold(event, store);
             return response.grew() || !response.lacks();
         } catch (CrdtException refusal) {
             state.counters().refused(event.parts().get(0).row().name(), refusal);
@@ -153,7 +153,7 @@ final class PushReceiver {
     }
 
     /* a retired replica is refused, so that it learns of its retirement */
-    private void checkAuthor(Message.Fresh push) {
+    private void checkAuthor(Message.AnyPush push) {
         ReplicaId origin = push.origin();
         if (!origin.equals(state.id())
                 && push.last() > state.received().contiguous(origin)
@@ -164,7 +164,7 @@ final class PushReceiver {
         }
     }
 
-    private Response join(Message.Fresh push, Consumer<Message> keep) {
+    private Response join(Message.AnyPush push, Consumer<Message> store) {
         ReplicaId origin = push.origin();
         long last = push.last();
         claims.checkPossible(origin, last);
@@ -174,7 +174,7 @@ final class PushReceiver {
         List<Part> decoded = decodeNew(push, latestAcceptable);
         if (decoded.isEmpty()) {
             if (state.received().addInterval(origin, push.first(), last)) {
-                keep.accept(push);
+                store.accept(push);
             }
             return Response.NOTHING;
         }
@@ -184,23 +184,23 @@ final class PushReceiver {
             return Response.early(false);
         }
         apply(ready, push);
-        keep.accept(push);
+        store.accept(push);
         state.counters().add(Metric.PUSHES_APPLIED);
         return state.received().contiguous(origin) < last ? Response.APPLIED_AFTER_GAP : Response.APPLIED;
     }
 
     /* whether an event is known to be early without decoding its content */
-    private boolean isEarly(Message.Fresh push) {
+    private boolean isEarly(Message.AnyPush push) {
         return push.parts().stream()
                 .anyMatch(part -> state.settings()
                         .rules()
-                        .isHole(
+                        .isMissing(
                                 part.previous(),
                                 known(state.objects().get(part.row().name()), push.origin())));
     }
 
     /** Replays a stored event. */
-    void restore(Message.Fresh push) {
+    void restore(Message.AnyPush push) {
         ReplicaId origin = push.origin();
         boolean own = origin.equals(state.id());
         if (own && push.first() != state.identity().lastEvent() + 1) {
@@ -209,8 +209,9 @@ final class PushReceiver {
         }
         /* while an object was unreadable, events were stored before their dependencies */
         List<Part> parts = decodeNew(push, () -> HybridTimestamp.MAX).stream()
-                .map(part ->
-                        comesEarly(part, origin) ? new Kept(part.entry, part.message, part.context, early()) : part)
+                .map(part -> comesEarly(part, origin)
+                        ? new Unreadable(part.entry, part.message, part.context, early())
+                        : part)
                 .toList();
         apply(parts, push);
         if (own) {
@@ -236,7 +237,7 @@ final class PushReceiver {
     }
 
     /* returns the parts that are not reflected on their objects yet */
-    private List<Part> decodeNew(Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
+    private List<Part> decodeNew(Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
         if (event instanceof Message.Push push) {
             Part only = decodeIfNew(push.part(), event, notAfter);
             return only == null ? List.of() : List.of(only);
@@ -247,7 +248,7 @@ final class PushReceiver {
                 .toList();
     }
 
-    private @Nullable Part decodeIfNew(Message.Part part, Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
+    private @Nullable Part decodeIfNew(Message.Part part, Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
         ObjectEntry<?, ?, ?> present = state.objects().get(part.row().name());
         return part.last() > known(present, event.origin())
                 ? decode(unreadable.entryOf(part.row(), present), part, event, notAfter)
@@ -255,16 +256,16 @@ final class PushReceiver {
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Part decode(
-            ObjectEntry<T, D, C> entry, Message.Part part, Message.Fresh event, Supplier<HybridTimestamp> notAfter) {
+            ObjectEntry<T, D, C> entry, Message.Part part, Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
         try {
             return new Applied<>(entry, part, LateTimes.decodeDelta(entry, part.row(), state.codec(), notAfter));
         } catch (IncompatibleTypeException reason) {
             CausalContext context = unreadable.contextOf(part.row().content(), event.origin());
-            return new Kept(entry, part, context, reason);
+            return new Unreadable(entry, part, context, reason);
         }
     }
 
-    private void apply(List<Part> parts, Message.Fresh push) {
+    private void apply(List<Part> parts, Message.AnyPush push) {
         for (int index = 0; index < parts.size(); index++) {
             parts.get(index).join(push);
         }
@@ -277,7 +278,7 @@ final class PushReceiver {
     /* All dependencies must be reflected here: the origin's previous event on this object, and the events of other replicas that this
      * one replaces or removes. Otherwise the clock would cover events that have not arrived. */
     private boolean comesEarly(Part part, ReplicaId origin) {
-        if (state.settings().rules().isHole(part.message.previous(), known(part.entry, origin))) {
+        if (state.settings().rules().isMissing(part.message.previous(), known(part.entry, origin))) {
             return true;
         }
         if (part.context.isOnlyOf(origin)) {
@@ -288,7 +289,7 @@ final class PushReceiver {
         }
         for (ReplicaId seen : part.context.origins()) {
             if (!seen.equals(origin)
-                    && state.settings().rules().isHole(part.context.max(seen), known(part.entry, seen))) {
+                    && state.settings().rules().isMissing(part.context.max(seen), known(part.entry, seen))) {
                 return true;
             }
         }

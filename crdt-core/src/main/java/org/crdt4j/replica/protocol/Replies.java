@@ -67,7 +67,7 @@ public final class Replies {
     /** Returns the digest that starts a round: a check if the version has many origins. */
     public byte[] opening() {
         VersionVector version = state.received().shortVersion();
-        return version.size() > state.settings().batchLimits().toldOrigins() && state.isSettled()
+        return version.size() > state.settings().batchLimits().listedOrigins() && state.isSettled()
                 ? encode(new Message.Check(fingerprint(version)))
                 : digest(false);
     }
@@ -143,7 +143,7 @@ public final class Replies {
                 || state.settings()
                         .rules()
                         .isBelowFloor(pull.version(), state.received().floor());
-        List<Message.Fresh> events = isScan
+        List<Message.AnyPush> events = isScan
                 ? List.of()
                 : state.history().recent().missedBy(pull, state.received().snapshot());
         if (!events.isEmpty()) {

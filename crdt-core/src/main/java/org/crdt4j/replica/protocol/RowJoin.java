@@ -96,10 +96,10 @@ public final class RowJoin implements Assemblies.Join {
     }
 
     /** Advances the version, once all rows of an answer or scan are joined. */
-    void advanceTo(VersionVector header, Consumer<Message> keep) {
+    void advanceTo(VersionVector header, Consumer<Message> store) {
         header.forEach(state.received()::fill);
         state.counters().add(Metric.ANSWERS_COMPLETED);
-        keep.accept(state.mark());
+        store.accept(state.mark());
     }
 
     /**

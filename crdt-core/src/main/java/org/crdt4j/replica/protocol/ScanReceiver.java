@@ -29,7 +29,7 @@ final class ScanReceiver {
         this.arrivals = arrivals;
     }
 
-    Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> keep) {
+    Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
         Message.Range range = digest.range();
         if (!state.objects().fingerprints().ofRange(range.low(), range.high()).equals(digest.fingerprint())) {
             return Response.replying(List.of(replies.rangePull(range)));
@@ -37,7 +37,7 @@ final class ScanReceiver {
         arrivals.add(
                 range.answer(),
                 state.objects().between(range.low(), range.high()).size());
-        scanned(range, digest.floor(), keep);
+        scanned(range, digest.floor(), store);
         return Response.NOTHING;
     }
 
@@ -52,16 +52,16 @@ final class ScanReceiver {
                 : Response.NOTHING;
     }
 
-    Response onRangeRows(Message.RangeRows message, Consumer<Message> keep) {
+    Response onRangeRows(Message.RangeRows message, Consumer<Message> store) {
         List<Message.Row> joined = joins.joinAll(message.rowsAbove(state.version()), message.seen(), message.links());
         noteRemovals(joined, message.seen());
         arrivals.add(message.range().answer(), joined.size());
         if (joined.size() == message.rows().size()) {
             joinAbsence(message);
-            keep.accept(message);
-            scanned(message.range(), message.floor(), keep);
+            store.accept(message);
+            scanned(message.range(), message.floor(), store);
         } else if (!joined.isEmpty()) {
-            keep.accept(new Message.Rows(message.range().answer(), 0, message.seen(), joined, message.links()));
+            store.accept(new Message.Rows(message.range().answer(), 0, message.seen(), joined, message.links()));
         }
         joins.note(message.links());
         return joined.size() < message.rows().size() ? Response.WAITING : Response.NOTHING;
@@ -98,7 +98,7 @@ final class ScanReceiver {
     }
 
     /** Records that a range is joined, and advances the version after the last one. */
-    void scanned(Message.Range range, VersionVector floor, Consumer<Message> keep) {
+    void scanned(Message.Range range, VersionVector floor, Consumer<Message> store) {
         ScanProgress complete = scans.done(range, floor);
         if (complete != null) {
             state.counters().add(Metric.SCANS_COMPLETED);
@@ -106,7 +106,7 @@ final class ScanReceiver {
                     .raiseFloor(state.settings()
                             .rules()
                             .inheritFloor(state.received().floor(), complete.floor()));
-            joins.advanceTo(complete.header(), keep);
+            joins.advanceTo(complete.header(), store);
         }
     }
 }

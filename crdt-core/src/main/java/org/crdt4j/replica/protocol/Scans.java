@@ -31,7 +31,7 @@ public final class Scans {
     }
 
     /** Like the other form, for each object of a pushed event. */
-    void forget(Message.Fresh event) {
+    void forget(Message.AnyPush event) {
         if (!inProgress.isEmpty()) {
             event.parts().forEach(part -> forget(part.row().name(), event.origin(), event.first()));
         }

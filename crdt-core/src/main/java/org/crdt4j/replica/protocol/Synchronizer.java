@@ -14,8 +14,8 @@ import org.crdt4j.replica.objects.ReplicaState;
  */
 public final class Synchronizer {
 
-    /* Everything applied is stored: the messages without their refused parts, and a mark whenever the version grew by more. So replay never
-     * has to repeat a decision. */
+    /* Everything applied is stored: the messages without their refused parts, and a mark with the new version when an answer or a scan is
+     * complete. So replay never has to repeat a decision. */
 
     static final int MAX_IN_PROGRESS = 64;
 
@@ -49,20 +49,20 @@ public final class Synchronizer {
     }
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
-    public Response receive(Message message, Consumer<Message> keep) {
+    public Response receive(Message message, Consumer<Message> store) {
         Response response = reuse.intercept(message);
         if (response == null) {
-            response = message instanceof Message.Push push ? pushes.onPush(push, keep) : react(message, keep);
-            pushes.releaseEarly(keep);
+            response = react(message, store);
+            pushes.releaseEarly(store);
         }
         return response;
     }
 
-    private Response react(Message message, Consumer<Message> keep) {
-        if (message instanceof Message.AtomicPush push) {
-            return pushes.onPush(push, keep);
+    private Response react(Message message, Consumer<Message> store) {
+        if (message instanceof Message.AnyPush push) {
+            return pushes.onPush(push, store);
         } else if (message instanceof Message.Events events) {
-            return pushes.onEvents(events, keep);
+            return pushes.onEvents(events, store);
         } else if (message instanceof Message.Digest digest) {
             return digests.onDigest(digest);
         } else if (message instanceof Message.Check check) {
@@ -70,21 +70,21 @@ public final class Synchronizer {
         } else if (message instanceof Message.Pull pull) {
             return digests.onPull(pull);
         } else if (message instanceof Message.Rows rows) {
-            return answers.onRows(rows, keep);
+            return answers.onRows(rows, store);
         } else if (message instanceof Message.Advance advance) {
-            return answers.onAdvance(advance, keep);
+            return answers.onAdvance(advance, store);
         } else if (message instanceof Message.Again lost) {
             return new Response(false, replies.again(lost));
         } else if (message instanceof Message.RangeDigest digest) {
-            return onRangeDigest(digest, keep);
+            return onRangeDigest(digest, store);
         } else if (message instanceof Message.RangePull pull) {
             return scans.onRangePull(pull);
         } else if (message instanceof Message.RangeRows rows) {
             claims.check(rows.seen());
             claims.check(rows.rows());
-            return rows.range().isComparison() ? comparison.receive(rows) : scans.onRangeRows(rows, keep);
+            return rows.range().isComparison() ? comparison.receive(rows) : scans.onRangeRows(rows, store);
         } else if (message instanceof Message.Piece piece) {
-            return onPiece(piece, keep);
+            return onPiece(piece, store);
         } else if (message instanceof Message.Outline outline) {
             claims.check(outline.header());
             arrivals.expect(outline);
@@ -94,30 +94,30 @@ public final class Synchronizer {
     }
 
     /* audits and comparisons use the messages of a scan */
-    private Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> keep) {
+    private Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
         Message.Range range = digest.range();
         claims.check(range.header());
         if (Audit.isAudit(range)) {
             return audit.receive(range, claims.seenBy(range.header()), digest.fingerprint());
         }
-        return range.isComparison() ? comparison.receive(digest) : scans.onRangeDigest(digest, keep);
+        return range.isComparison() ? comparison.receive(digest) : scans.onRangeDigest(digest, store);
     }
 
     /* the row takes its place in the answer once it is joined completely */
-    private Response onPiece(Message.Piece piece, Consumer<Message> keep) {
+    private Response onPiece(Message.Piece piece, Consumer<Message> store) {
         claims.check(piece.header());
         claims.check(List.of(piece.row()));
-        Message closing = pieces.receive(piece, claims.seenBy(piece.header()), keep);
+        Message closing = pieces.receive(piece, claims.seenBy(piece.header()), store);
         if (closing instanceof Message.RangeRows part) {
             arrivals.add(part.range().answer(), 1);
-            scans.scanned(part.range(), part.floor(), keep);
+            scans.scanned(part.range(), part.floor(), store);
         }
-        return closing instanceof Message.Rows rows ? answers.onRows(rows, keep) : Response.NOTHING;
+        return closing instanceof Message.Rows rows ? answers.onRows(rows, store) : Response.NOTHING;
     }
 
     /** Replays a stored message other than a mark. */
     public void restore(Message message) {
-        if (message instanceof Message.Fresh event) {
+        if (message instanceof Message.AnyPush event) {
             pushes.restore(event);
         } else if (message instanceof Message.Piece piece) {
             pieces.restore(piece, claims.seenBy(piece.header()));

@@ -90,7 +90,7 @@ public final class UnreadableObjects {
     }
 
     /** Returns an event in a form that a peer can apply if it only has the kept messages of the objects. */
-    static Message.Fresh alone(Message.Fresh event, ReplicaState state) {
+    static Message.AnyPush alone(Message.AnyPush event, ReplicaState state) {
         List<Message.Part> parts = event.parts().stream()
                 .map(part -> {
                     UnreadableEntry entry =
@@ -136,7 +136,7 @@ public final class UnreadableObjects {
     }
 
     /** Keeps the part of an event on an object, if it cannot be decoded. */
-    public void keep(ObjectEntry<?, ?, ?> entry, Message.Fresh event, Message.Part part, CrdtException reason) {
+    public void keep(ObjectEntry<?, ?, ?> entry, Message.AnyPush event, Message.Part part, CrdtException reason) {
         VersionVector before = entry.clock().vector();
         UnreadableEntry kept = unreadable(entry, reason);
         kept.add(event);
@@ -350,7 +350,7 @@ public final class UnreadableObjects {
 
         void decode(Message message) {
             HybridTimestamp limit = state.settings().clock().latestAcceptable();
-            if (message instanceof Message.Fresh event) {
+            if (message instanceof Message.AnyPush event) {
                 D delta = noted(entry.decodeDelta(messages.partOf(event).row(), state.codec(), limit));
                 needed = needed.join(entry.contextOf(delta));
                 steps.add(() -> entry.joinDelta(delta));

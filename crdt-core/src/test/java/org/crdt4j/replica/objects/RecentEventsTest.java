@@ -20,25 +20,25 @@ class RecentEventsTest {
     private static final int MOST = 4_096;
 
     private final RecentEvents events = new RecentEvents(MOST);
-    private final List<Message.Fresh> added = new ArrayList<>();
+    private final List<Message.AnyPush> added = new ArrayList<>();
 
     private void add(int length) {
         int number = added.size() + 1;
         Message.Row row =
                 new Message.Row("object", "type", VersionVector.empty(), CausalContext.empty(), new byte[length]);
-        Message.Fresh event = new Message.Push(ORIGIN, number, number, number - 1, row);
+        Message.AnyPush event = new Message.Push(ORIGIN, number, number, number - 1, row);
         added.add(event);
         events.add(event);
     }
 
-    private List<Message.Fresh> last(int count) {
+    private List<Message.AnyPush> last(int count) {
         return events.find(new CausalContext.Builder()
                 .add(ORIGIN, added.size() - count + 1, added.size())
                 .build());
     }
 
     private void assertKept(int count) {
-        List<Message.Fresh> found = last(count);
+        List<Message.AnyPush> found = last(count);
         assertEquals(count, found.size());
         for (int i = 0; i < count; i++) {
             assertSame(added.get(added.size() - count + i), found.get(i));

@@ -63,7 +63,7 @@ final class Link {
     boolean compared;
 
     /** Whether the peer was told that it lacks something, and will request it. */
-    boolean owed;
+    boolean expectsRequest;
 
     /** How many requests for missing data were put off in a row, because the data may be in transit. */
     int putOff;

@@ -177,8 +177,8 @@ final class Peers {
      * sending.
      */
     boolean mayReply(Identity peer, Data data, Reaction reaction, long now) {
-        boolean isJudged = data.kind() != Data.Kind.DIGEST && reaction.lacks();
-        if (!isJudged
+        boolean isRequestChecked = data.kind() != Data.Kind.DIGEST && reaction.lacks();
+        if (!isRequestChecked
                 && reaction.seen().isPresent()
                 && isUnderWay(peer.replica(), data, reaction, reaction.seen().get(), now)) {
             return false;
@@ -216,8 +216,8 @@ final class Peers {
      * shows such a loss, the peer is told and requests the changes; that request is answered without another check.
      */
     private boolean isLost(Link link, ReplicaId peer, Data data, Reaction.Seen seen, long now) {
-        if (data.kind() != Data.Kind.DIGEST && link.owed) {
-            link.owed = false;
+        if (data.kind() != Data.Kind.DIGEST && link.expectsRequest) {
+            link.expectsRequest = false;
             return true;
         }
         boolean isNew = !link.compared
@@ -225,7 +225,7 @@ final class Peers {
                 && link.liveness.age(now) < 2 * dissemination.news().delay();
         boolean isLost = isNew || !dissemination.news().isUnderWay(peer, seen, now);
         link.compared = true;
-        link.owed = isLost && data.kind() == Data.Kind.DIGEST;
+        link.expectsRequest = isLost && data.kind() == Data.Kind.DIGEST;
         return isLost;
     }
 

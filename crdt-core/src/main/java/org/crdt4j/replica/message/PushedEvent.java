@@ -4,7 +4,7 @@ package org.crdt4j.replica.message;
 import org.crdt4j.causality.ReplicaId;
 
 /** A new event that its author pushes immediately, whether it is already encoded or not. */
-public interface FreshEvent {
+public interface PushedEvent {
 
     /** The replica that made it. */
     ReplicaId origin();
@@ -19,5 +19,5 @@ public interface FreshEvent {
     long length();
 
     /** The event as a message. */
-    Message.Fresh written();
+    Message.AnyPush written();
 }
