@@ -266,12 +266,14 @@ abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
         try {
             executor.execute(task);
         } catch (RuntimeException | Error refusal) { // the next change retries
-            task.isStarted.set(true);
-            lock.lock();
-            try {
-                stop();
-            } finally {
-                lock.unlock();
+            /* a task that was started on another thread before the refusal is delivering */
+            if (task.isStarted.compareAndSet(false, true) || isCalling()) {
+                lock.lock();
+                try {
+                    stop();
+                } finally {
+                    lock.unlock();
+                }
             }
             LOGGER.log(
                     Level.WARNING,

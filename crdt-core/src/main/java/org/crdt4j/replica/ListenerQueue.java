@@ -108,9 +108,10 @@ final class ListenerQueue extends CallbackQueue {
         return current != null ? current.end : turns.isEmpty() ? assigned : turns.getFirst().start;
     }
 
+    /* Writers add calls without this lock, and begin to merge after that. So the size must be read last. */
     @Override
     boolean hasMerged() {
-        return current == null && size() == 0 && !merged.isEmpty();
+        return current == null && !merged.isEmpty() && size() == 0;
     }
 
     @Override

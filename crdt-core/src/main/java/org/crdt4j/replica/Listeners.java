@@ -72,7 +72,7 @@ final class Listeners {
         @Override
         public @Nullable Runnable next() {
             synchronized (lock) {
-                Backlog.Difference next = backlog.next();
+                Backlog.Difference next = callbacks.size() == 0 ? backlog.next() : null;
                 return next == null ? null : callsOf(next);
             }
         }

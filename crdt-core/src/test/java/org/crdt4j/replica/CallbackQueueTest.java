@@ -196,6 +196,64 @@ class CallbackQueueTest {
     }
 
     @Test
+    void executorThatRefusesAfterStarting_leavesOneThreadDelivering() {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        List<CompletableFuture<Void>> tasks = new ArrayList<>();
+        node = task -> {
+            tasks.add(CompletableFuture.runAsync(task, run -> new Thread(run).start()));
+            started.join();
+            throw new RejectedExecutionException("on purpose");
+        };
+        change(true, () -> {
+            started.complete(null);
+            released.join();
+            told.add("first");
+        });
+        node = Runnable::run;
+        change(true, tell("second"));
+        released.complete(null);
+        tasks.get(0).join();
+        assertEquals(List.of("first", "second"), told);
+    }
+
+    /** Merged changes that a writer begins, after one more single call, just when the delivering thread asks for them. */
+    private final class MergedMeanwhile implements ListenerQueue.Merged {
+
+        final ListenerQueue queue = new ListenerQueue(() -> true, new Executors(), this);
+        boolean isWriterDue;
+        private boolean hasChanges;
+
+        @Override
+        public boolean isEmpty() {
+            if (isWriterDue) {
+                isWriterDue = false;
+                queue.add(tell("single"));
+                hasChanges = true;
+            }
+            return !hasChanges;
+        }
+
+        @Override
+        public Runnable next() {
+            hasChanges = false;
+            return tell("merged");
+        }
+    }
+
+    @Test
+    void mergedCall_followsASingleOneThatWasAddedAtTheLastMoment() {
+        node = Runnable::run;
+        MergedMeanwhile merged = new MergedMeanwhile();
+        merged.queue.add(() -> merged.isWriterDue = true);
+        for (int change = 0; change < 2; change++) {
+            assertTrue(merged.queue.takeNewCalls());
+            merged.queue.deliver(true);
+        }
+        assertEquals(List.of("single", "merged"), told);
+    }
+
+    @Test
     void outboxOfAnApplicationThatDoesNotKeepUp_isFull() {
         node = network::add;
         for (int call = 0; call < 10_000; call++) {
