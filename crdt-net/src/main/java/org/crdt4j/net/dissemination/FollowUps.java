@@ -3,6 +3,7 @@ package org.crdt4j.net.dissemination;
 
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.crdt4j.causality.ReplicaId;
 
@@ -29,7 +30,12 @@ final class FollowUps {
     private long notBefore = Long.MIN_VALUE;
 
     FollowUps(ReplicaId self) {
-        pause = PAUSE_NANOS + Math.floorMod(self.id(), SPREAD_NANOS);
+        pause = PAUSE_NANOS + spread(self);
+    }
+
+    /** Returns what a node adds to the pause. Applications may number their replicas, so the identity only seeds it. */
+    static long spread(ReplicaId self) {
+        return new SplittableRandom(self.id()).nextLong(SPREAD_NANOS);
     }
 
     /** Schedules a digest to a peer. */

@@ -121,7 +121,9 @@ final class DisseminationTest extends ThreePeers {
         assertEquals(List.of(C), asked(), "next after 2:1 comes 3");
         dissemination.received(DELTA, C, true, FollowUps.DELAY_NANOS);
         assertEquals(
-                FollowUps.DELAY_NANOS + 1_000_000_000 + SELF.id(), dissemination.deadline(), "once a second at most");
+                FollowUps.DELAY_NANOS + 1_000_000_000 + FollowUps.spread(SELF),
+                dissemination.deadline(),
+                "once a second at most");
         dissemination.tick(dissemination.deadline());
         assertEquals(List.of(A), asked(), "the one who pushed has it; after the last comes the first");
         assertEquals(Long.MAX_VALUE, dissemination.deadline());

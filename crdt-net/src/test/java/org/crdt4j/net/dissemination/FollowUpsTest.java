@@ -4,6 +4,8 @@ package org.crdt4j.net.dissemination;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.crdt4j.causality.ReplicaId;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +23,11 @@ final class FollowUpsTest {
 
     @Test
     void nodesThatReceiveTheSamePushes_pauseForDifferentTimes() {
-        assertEquals(1_000_000_000, pauseOf(7_700_000_000L));
-        assertEquals(1_054_775_807, pauseOf(Long.MAX_VALUE));
-        assertEquals(1_099_999_999, pauseOf(-1));
+        Set<Long> hundredths = new TreeSet<>();
+        for (long id = -50; id <= 50; id++) { // applications may number their replicas
+            hundredths.add(pauseOf(id) / 10_000_000);
+        }
+        assertEquals(List.of(100L, 101L, 102L, 103L, 104L, 105L, 106L, 107L, 108L, 109L), List.copyOf(hundredths));
     }
 
     @Test
