@@ -237,8 +237,8 @@ public final class Document
                 field -> field.update(inside -> ((Document) inside).removeAt(below, kinds)));
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"
-    }) // callers pass the kind that belongs to the type they expect
+    /* callers pass the kind that belongs to the type they expect */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
     }

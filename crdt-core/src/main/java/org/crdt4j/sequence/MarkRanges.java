@@ -184,7 +184,7 @@ final class MarkRanges {
         }
     }
 
-    /** Returns the ranges whose marks differ in a later marking of the same text. */
+    /** Returns the ranges whose marks differ in later ranges of the same text. */
     List<Marked> differencesTo(MarkRanges later) {
         List<Marked> marked = new ArrayList<>();
         int from = 0;

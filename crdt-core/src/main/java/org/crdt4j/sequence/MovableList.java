@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An item keeps its identity when it is moved or set, and is never duplicated. Of concurrent moves of one item the latest wins, and
  * likewise of concurrent sets; a concurrent set and move both take effect. A move or set wins over a concurrent removal. Concurrent inserts
- * at one position are all kept, and the items that one replica adds in a row are not interleaved with others.
+ * at one position are all kept, and the items that one replica adds in a row are not interleaved with others. An undo restores the
+ * positions and values of its items, and keeps the moves, sets and removals that other users have made since.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps. A query takes O(1); a change takes O(log n) and shifts up to n references.
  * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after repeated inserts

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A mark has a name and a value. Marks with different names are independent; where marks with the same name overlap, the latest wins.
  * The ends of a mark are attached to characters, so text typed inside a range gets its marks. Text typed at its end gets a {@link #mark}
  * (for bold), but not a {@link #markExactly} (for links and comments); text typed at its start gets neither. Comments that may overlap need
- * a name each.
+ * a name each. An undo restores replaced marks, and restored text has its former marks.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps; a mark takes effect once both of its ends have arrived. An edit costs what
  * it costs in a text, plus O(leaves + marks). Reading marks, and reporting a change to an observer, take O(marks log marks). Not

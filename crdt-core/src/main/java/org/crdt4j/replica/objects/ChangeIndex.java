@@ -22,11 +22,11 @@ public final class ChangeIndex {
     /* When an object changes again, its previous number stays as a stale entry, which the object's clock identifies. Stale entries are removed
      * once they are as many as the current ones, a portion with each of the next changes. So a change needs no search, and none takes long.
      *
-     * An object that changes again soon is only listed, and its further changes cost nothing. Before a query, the listed objects are put in under the
+     * An object that changes again soon is deferred, and its further changes cost nothing. Before a query, the deferred objects are indexed under the
      * numbers in their clocks. */
 
-    /** The length of the list, and the number of events within which a second change counts as soon. */
-    static final int MOST_LISTED = 4_096;
+    /** The maximum number of deferred objects of an origin, and the number of events within which a second change counts as soon. */
+    static final int MOST_DEFERRED = 4_096;
 
     private static final int FEW = 32;
     private static final int RUNS_OF_A_PORTION = 32;
@@ -36,7 +36,7 @@ public final class ChangeIndex {
 
         final ReplicaId origin;
         private final EventRuns events = new EventRuns();
-        private List<ObjectEntry<?, ?, ?>> listed = new ArrayList<>();
+        private List<ObjectEntry<?, ?, ?>> deferred = new ArrayList<>();
         private int superseded;
 
         /* the number with which the cleaning continues, -1 if none is in progress */
@@ -47,14 +47,14 @@ public final class ChangeIndex {
         }
 
         void move(long before, long after, ObjectEntry<?, ?, ?> entry) {
-            if (entry.listedIn == this) {
+            if (entry.deferredBy == this) {
                 return;
             }
             superseded += before > 0 ? 1 : 0;
-            boolean isSoon = before > 0 && after - before <= MOST_LISTED;
-            if (isSoon && entry.listedIn == null && listed.size() < MOST_LISTED) {
-                entry.listedIn = this;
-                listed.add(entry);
+            boolean isSoon = before > 0 && after - before <= MOST_DEFERRED;
+            if (isSoon && entry.deferredBy == null && deferred.size() < MOST_DEFERRED) {
+                entry.deferredBy = this;
+                deferred.add(entry);
             } else {
                 events.put(after, entry);
                 cleanIfDue();
@@ -68,15 +68,15 @@ public final class ChangeIndex {
             clean(RUNS_OF_A_PORTION);
         }
 
-        /** Returns all events, including those of the listed objects. */
+        /** Returns all events, including those of the deferred objects. */
         EventRuns all() {
-            if (!listed.isEmpty()) {
-                listed.sort(Comparator.comparingLong(this::latest)); // so that most are appended
-                for (ObjectEntry<?, ?, ?> entry : listed) {
-                    entry.listedIn = null;
+            if (!deferred.isEmpty()) {
+                deferred.sort(Comparator.comparingLong(this::latest)); // so that most are appended
+                for (ObjectEntry<?, ?, ?> entry : deferred) {
+                    entry.deferredBy = null;
                     events.put(latest(entry), entry);
                 }
-                listed = new ArrayList<>();
+                deferred = new ArrayList<>();
                 cleanIfDue();
             }
             return events;
@@ -156,7 +156,7 @@ public final class ChangeIndex {
         }
     }
 
-    /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these objects. */
+    /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these and the deferred ones. */
     public List<ObjectEntry<?, ?, ?>> since(VersionVector seen) {
         Set<ObjectEntry<?, ?, ?>> changed = new LinkedHashSet<>();
         byOrigin.forEach((origin, line) -> line.all().forEachAbove(seen.get(origin), (event, entry) -> {

@@ -51,8 +51,8 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /* whether the replica holds this entry under its name; saves a lookup for each change */
     boolean isIndexed;
 
-    /* the part of the change index that has listed this entry, null if none has */
-    ChangeIndex.@Nullable OriginEvents listedIn;
+    /* the part of the change index that has deferred this entry, null if none has */
+    ChangeIndex.@Nullable OriginEvents deferredBy;
 
     /* whether the name is reserved for the library; saves reading the name for each change */
     final boolean isInternal;

@@ -223,7 +223,7 @@ final class PushReceiver {
         return new IncompatibleTypeException("it depends on an event that has not arrived");
     }
 
-    /* returns the parts whose dependencies have arrived */
+    /* Returns the parts whose dependencies have arrived. Refuses a part that refers to events which this replica has not made yet. */
     private List<Part> ready(List<Part> parts, ReplicaId origin) {
         boolean isAnyEarly = false;
         for (int index = 0; index < parts.size(); index++) {

@@ -159,7 +159,7 @@ class ChangeIndexTest {
             Run run = new Run(seed);
             for (int step = 0; step < STEPS; step++) {
                 run.step();
-                if (step % (1 + seed % 20) == 0) { // a query empties the list
+                if (step % (1 + seed % 20) == 0) { // a query indexes the deferred objects
                     run.checkSomeVersion();
                 }
             }
@@ -183,13 +183,13 @@ class ChangeIndexTest {
     }
 
     @Test
-    void moreObjectsThanTheListHolds_areAllFoundInOrder() {
+    void moreObjectsThanCanBeDeferred_areAllFoundInOrder() {
         long seed = Long.getLong("crdt4j.seed", 1);
         Random random = new Random(seed);
         ChangeIndex index = new ChangeIndex();
         ReplicaId origin = ORIGINS.get(0);
         List<ObjectEntry<?, ?, ?>> objects = new ArrayList<>();
-        while (objects.size() < 3 * ChangeIndex.MOST_LISTED) {
+        while (objects.size() < 3 * ChangeIndex.MOST_DEFERRED) {
             objects.add(object("object" + objects.size()));
         }
         Set<ObjectEntry<?, ?, ?>> expected = new LinkedHashSet<>();
@@ -205,7 +205,7 @@ class ChangeIndexTest {
     }
 
     @Test
-    void replacedObject_isNoLongerFound_evenIfItWasOnlyListed() {
+    void replacedObject_isNoLongerFound_evenIfItWasDeferred() {
         ChangeIndex index = new ChangeIndex();
         ReplicaId origin = ORIGINS.get(0);
         ObjectEntry<?, ?, ?> before = object("sold");
