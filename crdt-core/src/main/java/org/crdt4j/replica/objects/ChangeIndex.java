@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeIndex {
 
     /* When an object changes again, its previous number stays as a stale entry, which the object's clock identifies. Stale entries are removed
-     * once they are as many as the current ones, a portion with each of the next changes. So a change needs no search, and none takes long.
+     * once they are as many as the current ones, a portion after every thousand new entries. So a change needs no search, and none takes long.
      *
      * An object that changes again soon is deferred, and its further changes cost nothing. Before a query, the deferred objects are indexed under the
      * numbers in their clocks. */
@@ -29,7 +29,10 @@ public final class ChangeIndex {
     static final int MOST_DEFERRED = 4_096;
 
     private static final int FEW = 32;
+
+    /* a portion has up to 8,192 entries, so the cleaning is faster than the index grows */
     private static final int RUNS_OF_A_PORTION = 32;
+    private static final int ENTRIES_BETWEEN_PORTIONS = 1_024;
 
     /** The events of one replica. */
     static final class OriginEvents {
@@ -41,6 +44,7 @@ public final class ChangeIndex {
 
         /* the number with which the cleaning continues, -1 if none is in progress */
         private long cleanFrom = -1;
+        private int addedSincePortion;
 
         OriginEvents(ReplicaId origin) {
             this.origin = origin;
@@ -56,16 +60,20 @@ public final class ChangeIndex {
                 entry.deferredBy = this;
                 deferred.add(entry);
             } else {
-                events.put(after, entry);
-                cleanIfDue();
+                put(after, entry);
             }
         }
 
-        private void cleanIfDue() {
-            if (superseded > events.size() / 2 + FEW) {
+        private void put(long event, ObjectEntry<?, ?, ?> entry) {
+            events.put(event, entry);
+            boolean isTooStale = superseded > events.size() / 2 + FEW;
+            if (isTooStale) {
                 beginCleaning();
             }
-            clean(RUNS_OF_A_PORTION);
+            if (isTooStale || ++addedSincePortion == ENTRIES_BETWEEN_PORTIONS) {
+                addedSincePortion = 0;
+                clean(RUNS_OF_A_PORTION);
+            }
         }
 
         /** Returns all events, including those of the deferred objects. */
@@ -74,10 +82,9 @@ public final class ChangeIndex {
                 deferred.sort(Comparator.comparingLong(this::latest)); // so that most are appended
                 for (ObjectEntry<?, ?, ?> entry : deferred) {
                     entry.deferredBy = null;
-                    events.put(latest(entry), entry);
+                    put(latest(entry), entry);
                 }
                 deferred = new ArrayList<>();
-                cleanIfDue();
             }
             return events;
         }
@@ -165,6 +172,11 @@ public final class ChangeIndex {
             }
         }));
         return new ArrayList<>(changed);
+    }
+
+    /** Returns the number of entries, including the stale ones; for tests. */
+    int size() {
+        return byOrigin.values().stream().mapToInt(line -> line.all().size()).sum();
     }
 
     /** Returns the latest event of an origin on any object, 0 if there is none. */

@@ -4,6 +4,7 @@ package org.crdt4j.replica.objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,7 +184,7 @@ class ChangeIndexTest {
     }
 
     @Test
-    void moreObjectsThanCanBeDeferred_areAllFoundInOrder() {
+    void moreObjectsThanCanBeDeferred_areAllFoundInOrder_andStaleEntriesStayFew() {
         long seed = Long.getLong("crdt4j.seed", 1);
         Random random = new Random(seed);
         ChangeIndex index = new ChangeIndex();
@@ -200,6 +201,9 @@ class ChangeIndexTest {
             index.move(origin, before, number, object);
             expected.remove(object);
             expected.add(object);
+            if (number % 10_000 == 0) {
+                assertTrue(index.size() < 3 * objects.size(), "seed " + seed + ": " + index.size() + " entries");
+            }
         }
         assertEquals(List.copyOf(expected), index.since(VersionVector.empty()), "seed " + seed);
     }
