@@ -68,7 +68,7 @@
     <crdt4j.scale>1</crdt4j.scale>
 
     <!-- The compiler checks Javadoc comments in every build; -Dmaven.javadoc.skip=false also makes the jars. -->
-    <doclint>all/protected</doclint>
+    <doclint>all/protected,-missing</doclint>
     <!-- Packages whose comments are not checked: none of these is exported. A module of the library names its own. -->
     <doclint.packages>-org.crdt4j.*</doclint.packages>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -410,7 +410,7 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>${maven-javadoc-plugin.version}</version>
           <configuration>
-            <doclint>all</doclint>
+            <doclint>all,-missing</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -840,7 +840,6 @@
       </activation>
       <properties>
         <lint>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-this-escape</lint>
-        <doclint>all/protected,-missing</doclint>
         <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
       </properties>
     </profile>

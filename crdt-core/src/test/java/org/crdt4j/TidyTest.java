@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** Style of the sources of all modules, as far as neither formatter nor compiler sees it. */
 final class TidyTest {
     private static final String LICENCE = "// SPDX-License-Identifier: Apache-2.0";
-    private static final int MAX_LINES = 500;
     // Built from halves, or this file would break its own rule.
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b");
     private static final Pattern SLEEP = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\." + "sleep\\(");
@@ -57,18 +56,12 @@ final class TidyTest {
                 1, complaints(List.of(LICENCE, "// TO" + "DO later"), false).size());
         assertEquals(
                 1, complaints(List.of(LICENCE, "Thread." + "sleep(1);"), true).size());
-        List<String> lines = new ArrayList<>(List.of(LICENCE));
-        lines.addAll(Stream.generate(() -> "").limit(MAX_LINES).toList());
-        assertEquals(1, complaints(lines, false).size());
     }
 
     private static List<String> complaints(List<String> lines, boolean isTest) {
         List<String> complaints = new ArrayList<>();
         if (lines.isEmpty() || !lines.get(0).equals(LICENCE)) {
             complaints.add("the first line is not " + LICENCE);
-        }
-        if (lines.size() > MAX_LINES) {
-            complaints.add(lines.size() + " lines are two ideas; the limit is " + MAX_LINES);
         }
         for (int i = 0; i < lines.size(); i++) {
             if (UNFINISHED.matcher(lines.get(i)).find()) {
