@@ -236,6 +236,13 @@ abstract sealed class DotColumn<S extends DotStore<S>> extends StoreColumn<S> pe
     }
 
     @Override
+    boolean isSame(int row, StoreColumn<S> other) {
+        return other instanceof DotColumn<S> that
+                && words[row] == that.words[row]
+                && (isOne(row) ? replica(row) == that.replica(row) : get(row) == that.get(row));
+    }
+
+    @Override
     final void reserve(int rows) {
         if (rows > words.length) {
             words = Arrays.copyOf(words, rows);

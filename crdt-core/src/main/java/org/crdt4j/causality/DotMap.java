@@ -9,6 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+import java.util.function.ToIntBiFunction;
+import org.crdt4j.internal.Thresholds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * in O(log n) if their class is {@link Comparable}, as strings and numbers are, and in O(n) if it is not, n being their number. Such a
  * class needs a good {@code hashCode} if untrusted users choose the keys.
  *
+ * <p>Versions of a map share their rows. A write after a snapshot takes amortised O(log n), and {@link #forEachDifference} takes time for the
+ * writes between two versions.
+ *
  * @param <K> the keys; they need {@code equals} and {@code hashCode} and must not change
  * @param <S> the store of a key
  */
@@ -32,10 +41,13 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * form creates a table. In a map that is not partial, no key has an empty store. In a partial map, a key with an empty store was
      * touched: everything under it that the context covers was removed. */
 
+    /* up to this size, adding up all rows is as cheap as remembering their sum */
+    private static final int MAX_SUMMED = Thresholds.of(16);
+
     DotMap() {}
 
     /**
-     * Receives each key whose store was changed by a join.
+     * Receives each key whose store was changed by a join, or differs between two versions.
      *
      * @param <K> the keys
      * @param <S> the store under a key
@@ -370,6 +382,112 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         }
         other.joinInto(target, scope, observer);
         return scope.changed() || isPartial() || scope.owner() != null ? target : this;
+    }
+
+    /**
+     * Passes on each key whose store differs in another version of this map, once. Keys with equal stores may be passed on too. If one version
+     * was made from the other, this takes amortised time for the writes between them, otherwise O(both).
+     *
+     * @param later the other version; no store under a key may have been edited in place since the two parted
+     * @param observer receives a key, its store here and its store there
+     */
+    public final void forEachDifference(DotMap<K, S> later, Observer<? super K, ? super S> observer) {
+        if (this == later) {
+            return;
+        }
+        /* a key that has moved has two unshared rows, and is reported at the one that it has here */
+        forEachUnsharedRow(later, row -> {
+            K old = row < size() ? key(row) : null;
+            K now = row < later.size() ? later.key(row) : null;
+            if (old != null) {
+                S before = store(row);
+                S after = old == now ? later.store(row) : later.get(old);
+                if (before != after) {
+                    observer.changed(old, before, after);
+                }
+            }
+            if (now != null && now != old && !containsKey(now)) {
+                observer.changed(now, null, later.store(row));
+            }
+        });
+    }
+
+    /**
+     * Passes on the dots of the stores that {@linkplain #forEachDifference differ} in a later version.
+     *
+     * @param dots passes on those dots of a store that matter
+     * @param gone receives the dots of the stores here
+     * @param added receives the dots of the stores there
+     */
+    public final void forEachChangedDot(
+            DotMap<K, S> later, BiConsumer<? super S, DotConsumer> dots, DotConsumer gone, DotConsumer added) {
+        forEachDifference(later, (key, before, after) -> {
+            if (before != null) {
+                dots.accept(before, gone);
+            }
+            if (after != null) {
+                dots.accept(after, added);
+            }
+        });
+    }
+
+    /** Passes on at least the rows in which another map has another key or store, or that only one of the two has. */
+    void forEachUnsharedRow(DotMap<K, S> other, IntConsumer action) {
+        for (int row = 0; row < Math.max(size(), other.size()); row++) {
+            action.accept(row);
+        }
+    }
+
+    /**
+     * Returns an immutable value that follows from this map, such as an index. The versions of a map remember the value that was derived
+     * last, so that the next one can be computed from their {@linkplain #forEachDifference difference}.
+     *
+     * <p>Call this only on a snapshot: neither this map nor a store in it may be edited in place afterwards.
+     *
+     * @param kind identifies what is derived, by identity; a map remembers one kind
+     * @param whole computes the value from all keys of this map
+     * @param update computes the value of this map from that of another version, and that version, which may also be a later one
+     */
+    public <V> V derived(Object kind, Function<DotMap<K, S>, V> whole, BiFunction<V, DotMap<K, S>, V> update) {
+        return whole.apply(this);
+    }
+
+    /**
+     * Returns the sum of a number for each key, as a {@linkplain #derived derived} value. Call this only on a snapshot.
+     *
+     * @param kind identifies what is added up
+     * @param weight the number of a key and its store; it must depend on nothing else
+     */
+    public final int sum(Object kind, ToIntBiFunction<? super K, ? super S> weight) {
+        if (size() <= MAX_SUMMED) {
+            return sum(weight);
+        }
+        return derived(kind, all -> sum(weight), (known, other) -> {
+            int[] sum = {known};
+            other.forEachDifference(this, (key, before, after) -> {
+                sum[0] -= before == null ? 0 : weight.applyAsInt(key, before);
+                sum[0] += after == null ? 0 : weight.applyAsInt(key, after);
+            });
+            return sum[0];
+        });
+    }
+
+    private int sum(ToIntBiFunction<? super K, ? super S> weight) {
+        int sum = 0;
+        for (int row = 0; row < size(); row++) {
+            sum += weight.applyAsInt(key(row), store(row));
+        }
+        return sum;
+    }
+
+    /**
+     * Returns the keys that have a value as an immutable map, in O(1). Call this only on a snapshot.
+     *
+     * @param value the value of a key and its store, null to leave the key out; it must depend on nothing else
+     * @param size the number of keys that have a value
+     */
+    public final <V> Map<K, V> asMap(BiFunction<? super K, ? super S, ? extends @Nullable V> value, IntSupplier size) {
+        return Collections.unmodifiableMap(new VisibleEntries<K, S, V>(this, value, size));
     }
 
     /** Joins this map into a table. The table is partial only if this map is. */

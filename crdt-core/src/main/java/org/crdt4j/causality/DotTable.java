@@ -2,21 +2,43 @@
 package org.crdt4j.causality;
 
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.crdt4j.internal.KeyRows;
+import org.crdt4j.internal.Thresholds;
 import org.jspecify.annotations.Nullable;
 
-/** A dot map of any number of keys: rows, with a column for the keys and one for their stores. Edited in place by its owner. */
+/**
+ * A dot map of any number of keys: rows, with a column for the keys and one for their stores. Edited in place by its owner.
+ *
+ * <p>A copy of a large table shares the arrays, and from then on both tables write to a {@link RowPatch} of their own. So a write after a
+ * snapshot does not cost the size of the table, and two versions are compared by their patches. When a patch is full, the table is flattened:
+ * it gets arrays of its own again. That takes O(n) once in at least n/128 writes. A table that is never copied never has a patch.
+ */
 final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     /* The column type depends on the stores, which are all of one kind. An empty table chooses it when the first store is added. */
 
     private static final DotTable<Object, DotSet> NONE = new DotTable<Object, DotSet>(false, null);
 
+    /* up to this capacity, a copy is as cheap as a patch */
+    private static final int MAX_COPIED = Thresholds.of(64);
+
     private KeyRows<K> rows;
     private StoreColumn<S> column;
     private final boolean partial;
     private final @Nullable Owner owner;
+
+    /* Whether other tables read `rows` and `column`. Any thread that copies a snapshot sets this, `flat` and `memo`. That needs no lock: only
+     * an editor acts on the flag, and the other two are caches. */
+    private boolean isShared;
+    private @Nullable RowPatch<K, S> patch;
+
+    /* the same rows without a patch, once a whole join has needed them; later copies start from it */
+    private volatile @Nullable DotTable<K, S> flat;
+    private @Nullable Memo<K, S> memo;
 
     private DotTable(KeyRows<K> rows, StoreColumn<S> column, boolean partial, @Nullable Owner owner) {
         this.rows = rows;
@@ -58,47 +80,80 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         return table;
     }
 
+    /** Returns the keys, apart from the patch. They may be edited only if the table is not {@linkplain #isShared shared}. */
     KeyRows<K> rows() {
         return rows;
     }
 
+    /** Returns the stores, apart from the patch. They may be edited only if the table is not {@linkplain #isShared shared}. */
     StoreColumn<S> column() {
         return column;
     }
 
+    boolean isShared() {
+        return isShared;
+    }
+
+    @Nullable
+    RowPatch<K, S> patch() {
+        return patch;
+    }
+
+    /** Returns a row of the patch, null if the arrays have this row. */
+    RowPatch.@Nullable Row<K, S> override(int row) {
+        return patch == null ? null : patch.override(row);
+    }
+
     @Override
     int find(Object key) {
-        return rows.find(key, KeyRows.hash(key));
+        return find(key, KeyRows.hash(key));
+    }
+
+    private int find(Object key, int hash) {
+        return patch == null ? rows.find(key, hash) : patch.find(key, hash);
     }
 
     @Override
     public K key(int row) {
-        return rows.key(row);
+        RowPatch.Row<K, S> own = override(row);
+        return own == null ? rows.key(row) : own.key();
+    }
+
+    private int hash(int row) {
+        RowPatch.Row<K, S> own = override(row);
+        return own == null ? rows.hash(row) : own.hash();
     }
 
     @Override
     public S store(int row) {
-        return column.get(row);
+        RowPatch.Row<K, S> own = override(row);
+        return own == null ? column.get(row) : own.store();
     }
 
+    /* only a partial table has empty stores, and it has no patch */
     @Override
     boolean isEmpty(int row) {
-        return column.isEmpty(row);
+        return partial && column.isEmpty(row);
     }
 
     @Override
     public void forEachDot(int row, DotConsumer action) {
-        column.forEachDot(row, action);
+        RowPatch.Row<K, S> own = override(row);
+        if (own == null) {
+            column.forEachDot(row, action);
+        } else {
+            own.store().forEachDot(action);
+        }
     }
 
     @Override
     int edits() {
-        return rows.edits();
+        return patch == null ? rows.edits() : rows.edits() + patch.edits();
     }
 
     @Override
     public int size() {
-        return rows.size();
+        return patch == null ? rows.size() : patch.size();
     }
 
     @Override
@@ -108,7 +163,113 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     @Override
     DotTable<K, S> table(@Nullable Owner editor) {
-        return editor != null && owner == editor ? this : new DotTable<>(rows.copy(), column.copy(), partial, editor);
+        return editor != null && owner == editor ? this : copy(editor);
+    }
+
+    private DotTable<K, S> copy(@Nullable Owner editor) {
+        DotTable<K, S> copy;
+        if (partial || (patch == null && (rows.capacity() <= MAX_COPIED || rows.size() == 0))) {
+            copy = size() == 0
+                    ? new DotTable<>(partial, editor)
+                    : new DotTable<>(rows.copy(), column.copy(), partial, editor);
+            copy.memo = memo;
+            return copy;
+        }
+        DotTable<K, S> known = flat;
+        DotTable<K, S> base = known == null ? this : known;
+        base.isShared = true;
+        copy = new DotTable<>(base.rows, base.column, false, editor);
+        copy.isShared = true;
+        copy.patch = base.patch == null ? null : new RowPatch<>(base.patch);
+        copy.memo = memo();
+        return copy;
+    }
+
+    /** Returns the patch to write to, null if the arrays may be edited. Only for the editor. */
+    private @Nullable RowPatch<K, S> patchToWrite() {
+        if (!isShared) {
+            return null;
+        }
+        if (patch != null && patch.isFull()) {
+            flatten();
+            return null;
+        }
+        if (patch == null) {
+            patch = new RowPatch<>(rows, column);
+        }
+        flat = null;
+        return patch;
+    }
+
+    /** Gives this table arrays of its own. Rows keep their numbers, and iterators stay valid. Only for the editor. */
+    private void flatten() {
+        if (isShared) {
+            int edits = edits();
+            rows = patch == null ? rows.copy() : patch.flatKeys();
+            rows.setEdits(edits);
+            column = patch == null ? column.copy() : patch.flatStores(rows.capacity());
+            patch = null;
+            flat = null;
+            isShared = false;
+        }
+    }
+
+    /** Returns the same rows without a patch, for reading. */
+    private DotTable<K, S> flat() {
+        RowPatch<K, S> own = patch;
+        if (own == null) {
+            return this;
+        }
+        DotTable<K, S> known = flat;
+        if (known == null) {
+            KeyRows<K> keys = own.flatKeys();
+            known = new DotTable<>(keys, own.flatStores(keys.capacity()), false, null);
+            flat = known;
+        }
+        return known;
+    }
+
+    @Override
+    void forEachUnsharedRow(DotMap<K, S> other, IntConsumer action) {
+        if (!(other instanceof DotTable<K, S> that)) {
+            super.forEachUnsharedRow(other, action);
+        } else if (rows != that.rows || column != that.column) {
+            compareRows(that, action);
+        } else if (patch != null) {
+            patch.forEachDifference(that.patch, action);
+        } else if (that.patch != null) {
+            that.patch.forEachDifference(null, action);
+        }
+    }
+
+    /* one of the two was flattened since they parted, which took as long as this */
+    private void compareRows(DotTable<K, S> that, IntConsumer action) {
+        int common = Math.min(size(), that.size());
+        for (int row = 0; row < Math.max(size(), that.size()); row++) {
+            boolean isSame = row < common
+                    && override(row) == null
+                    && that.override(row) == null
+                    && rows.key(row) == that.rows.key(row)
+                    && column.isSame(row, that.column);
+            if (!isSame) {
+                action.accept(row);
+            }
+        }
+    }
+
+    /* the empty table is a constant, which all maps start from */
+    @Override
+    public <V> V derived(Object kind, Function<DotMap<K, S>, V> whole, BiFunction<V, DotMap<K, S>, V> update) {
+        return size() == 0 ? whole.apply(this) : memo().get(this, kind, whole, update);
+    }
+
+    private Memo<K, S> memo() {
+        Memo<K, S> known = memo;
+        if (known == null) {
+            known = new Memo<>();
+            memo = known;
+        }
+        return known;
     }
 
     /** Returns the same rows as a map that is not partial. */
@@ -123,14 +284,14 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         }
         K key = touched.key(0);
         int hash = KeyRows.hash(key);
-        if (touched instanceof OneDotMap<K, S> event) {
+        if (!isShared && touched instanceof OneDotMap<K, S> event) {
             int place = rows.place(key, hash);
             S before = place < 0 ? null : column.get(place);
             putAt(place, hash, event);
             return before;
         }
-        int row = rows.find(key, hash);
-        S before = row < 0 ? null : column.get(row);
+        int row = find(key, hash);
+        S before = row < 0 ? null : store(row);
         set(row, key, hash, touched.store(0));
         return before;
     }
@@ -145,6 +306,9 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     }
 
     private boolean takeUnseen(OneDotMap<K, S> event, DotCover theirs) {
+        if (isShared) {
+            return false;
+        }
         int hash = KeyRows.hash(event.key());
         int place = rows.place(event.key(), hash);
         boolean isSimple = place < 0 || (!partial && isOneDotIn(place, theirs));
@@ -157,7 +321,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     /* A replaced dot is in this map and so in the context already; only the dot of the event has to be added. */
     @Override
     public boolean take(DotMap<K, S> other, MutableCausalContext context, Owner editor) {
-        if (owner != editor || partial || !(other instanceof OneDotMap<K, S> event)) {
+        if (owner != editor || partial || isShared || !(other instanceof OneDotMap<K, S> event)) {
             return false;
         }
         int hash = KeyRows.hash(event.key());
@@ -175,7 +339,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         return column instanceof DotColumn<S> dots && dots.isOne(row) && dots.isCovered(row, cover);
     }
 
-    /** Puts an event at the {@linkplain KeyRows#place place} of its key. */
+    /** Puts an event at the {@linkplain KeyRows#place place} of its key. The table must not be shared. */
     void putAt(int place, int hash, OneDotMap<K, S> event) {
         if (!(column instanceof DotColumn<S> dots)) {
             set(place, event.key(), hash, event.store());
@@ -191,7 +355,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     void set(K key, S store) {
         int hash = KeyRows.hash(key);
-        set(rows.find(key, hash), key, hash, store);
+        set(find(key, hash), key, hash, store);
     }
 
     private void set(int row, K key, int hash, S store) {
@@ -200,13 +364,27 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
                 remove(row);
             }
         } else if (row >= 0) {
-            column.set(row, store);
+            setStore(row, store);
         } else {
             append(key, hash, store);
         }
     }
 
+    private void setStore(int row, S store) {
+        RowPatch<K, S> target = patchToWrite();
+        if (target == null) {
+            column.set(row, store);
+        } else {
+            target.set(row, store);
+        }
+    }
+
     private void append(K key, int hash, S store) {
+        RowPatch<K, S> target = patchToWrite();
+        if (target != null) {
+            target.append(key, hash, store);
+            return;
+        }
         if (rows.size() == 0) {
             column = StoreColumn.suiting(store);
         }
@@ -220,7 +398,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         return row;
     }
 
-    /** Appends a row of another table, whose key must be absent here. */
+    /** Appends a row from the arrays of another table. Its key must be absent here, and this table must not be shared. */
     void append(DotTable<K, S> other, int row) {
         if (rows.size() == 0) {
             column = other.column.fresh();
@@ -235,8 +413,13 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     /** Removes a row and moves the last one into its place. */
     void remove(int row) {
-        column.moveLast(rows.size() - 1, row);
-        rows.remove(row);
+        RowPatch<K, S> target = patchToWrite();
+        if (target == null) {
+            column.moveLast(rows.size() - 1, row);
+            rows.remove(row);
+        } else {
+            target.remove(row);
+        }
     }
 
     /** Copies all rows of another table into this one, which must be empty. */
@@ -252,7 +435,8 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
                 target.joinRow(this, row, scope, observer);
             }
         } else if (isOfDots() && target.isOfDots()) {
-            new JoinByDots<>(target, this, scope, observer).run();
+            target.flatten();
+            new JoinByDots<>(target, flat(), scope, observer).run();
         } else {
             target.joinAbsent(this, scope, observer);
             for (int row = 0; row < size(); row++) {
@@ -268,14 +452,14 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     /* Joins the keys that only this side has. The other side is not partial, so its store for them is empty. */
     private void joinAbsent(DotTable<K, S> other, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
         for (int row = size() - 1; row >= 0; row--) {
-            if (other.rows.find(key(row), rows.hash(row)) < 0) {
+            if (other.find(key(row), hash(row)) < 0) {
                 joinStore(row, store(row).bottom(), scope, observer);
             }
         }
     }
 
     void joinRow(DotTable<K, S> other, int row, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
-        joinKey(other.key(row), other.rows.hash(row), other.store(row), scope, observer);
+        joinKey(other.key(row), other.hash(row), other.store(row), scope, observer);
     }
 
     void joinKey(K key, S theirs, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
@@ -284,7 +468,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     private void joinKey(
             K key, int hash, S theirs, JoinScope scope, @Nullable Observer<? super K, ? super S> observer) {
-        int row = rows.find(key, hash);
+        int row = find(key, hash);
         if (row >= 0) {
             joinStore(row, theirs, scope, observer);
         } else {
@@ -320,7 +504,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
         if (after.isEmpty() && !partial) {
             remove(row);
         } else if (after != before) {
-            column.set(row, after);
+            setStore(row, after);
         }
         if (observer != null && inner.changed()) {
             observer.changed(key, before, after.isEmpty() ? null : after);
@@ -371,8 +555,8 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     private DotMap<K, S> since(DotColumn<S> dots, DotCover seen) {
         DotTable<K, S> kept = new DotTable<>(false, null);
         for (int row = 0; row < size(); row++) {
-            if (!dots.isOne(row)) {
-                kept.appendFilled(key(row), rows.hash(row), dots.get(row).since(seen));
+            if (override(row) != null || !dots.isOne(row)) {
+                kept.appendFilled(key(row), hash(row), store(row).since(seen));
             } else if (!dots.isCovered(row, seen)) {
                 kept.append(this, row);
             }
@@ -382,7 +566,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     @Override
     public DotMap<K, S> addition() {
-        return partial ? this : new DotTable<>(rows, column, true, null);
+        return partial ? this : new DotTable<>(flat().rows, flat().column, true, null);
     }
 
     @Override
@@ -398,7 +582,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
     private DotMap<K, S> each(UnaryOperator<S> part) {
         DotTable<K, S> kept = new DotTable<>(false, null);
         for (int row = 0; row < size(); row++) {
-            kept.appendFilled(key(row), rows.hash(row), part.apply(store(row)));
+            kept.appendFilled(key(row), hash(row), part.apply(store(row)));
         }
         return kept.size() == 0 ? empty() : kept;
     }

@@ -50,6 +50,11 @@ final class ObjectColumn<S extends DotStore<S>> extends StoreColumn<S> {
     }
 
     @Override
+    boolean isSame(int row, StoreColumn<S> other) {
+        return other instanceof ObjectColumn<S> that && stores[row] == that.stores[row];
+    }
+
+    @Override
     void set(int row, S store) {
         stores[row] = store;
     }

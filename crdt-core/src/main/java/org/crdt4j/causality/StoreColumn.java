@@ -36,6 +36,9 @@ abstract sealed class StoreColumn<S extends DotStore<S>> permits ObjectColumn, D
     /** Passes on the dots of the store in a row. */
     abstract void forEachDot(int row, DotConsumer action);
 
+    /** Returns whether another column is known to have the same store in a row. */
+    abstract boolean isSame(int row, StoreColumn<S> other);
+
     /** Puts a store into a row. */
     abstract void set(int row, S store);
 

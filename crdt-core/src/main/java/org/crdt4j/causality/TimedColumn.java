@@ -66,6 +66,11 @@ final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
         return latest;
     }
 
+    /** Sets what {@link #takeGone} returns next. */
+    void setGone(long latest) {
+        latestRemoved = latest;
+    }
+
     @Override
     DotFun<Stamped<V>> store(int row, ReplicaId origin, long counter) {
         return DotFun.of(new Dot(origin, counter), new Stamped<>(new HybridTimestamp(times[row]), own(row)));
@@ -127,22 +132,45 @@ final class TimedColumn<V> extends DotColumn<DotFun<Stamped<V>>> {
         setPayload(row, 0, null);
     }
 
+    /* equal dots are not enough, since event numbers are used again after a failed transaction */
+    @Override
+    boolean isSame(int row, StoreColumn<DotFun<Stamped<V>>> other) {
+        return other instanceof TimedColumn<V> that
+                && super.isSame(row, that)
+                && times[row] == that.times[row]
+                && values[row] == that.values[row];
+    }
+
     @Override
     void overflowAdded(DotFun<Stamped<V>> store) {
-        present += isTimed(store) && TimedWrites.isPresent(store) ? 1 : 0;
+        present += presence(store);
     }
 
     @Override
     void overflowRemoved(DotFun<Stamped<V>> store) {
-        present -= isTimed(store) && TimedWrites.isPresent(store) ? 1 : 0;
+        present -= presence(store);
     }
 
     @Override
     void beforeRemoval(int row) {
-        DotFun<?> several = isOne(row) ? DotFun.empty() : get(row);
-        long time = isOne(row)
-                ? times[row]
-                : isTimed(several) ? TimedWrites.latest(get(row)).packed() : 0;
-        latestRemoved = Long.compareUnsigned(time, latestRemoved) > 0 ? time : latestRemoved;
+        latestRemoved = isOne(row) ? later(latestRemoved, times[row]) : later(latestRemoved, get(row));
+    }
+
+    /** Returns 1 if the greatest write of a store has a value, otherwise 0. */
+    @SuppressWarnings("unchecked")
+    static int presence(DotFun<?> store) {
+        return isTimed(store) && TimedWrites.isPresent((DotFun<Stamped<?>>) store) ? 1 : 0;
+    }
+
+    /** Returns the later of a packed time and the time of the greatest write of a store. */
+    @SuppressWarnings("unchecked")
+    static long later(long time, DotFun<?> store) {
+        return isTimed(store)
+                ? later(time, TimedWrites.latest((DotFun<Stamped<?>>) store).packed())
+                : time;
+    }
+
+    private static long later(long one, long two) {
+        return Long.compareUnsigned(one, two) > 0 ? one : two;
     }
 }

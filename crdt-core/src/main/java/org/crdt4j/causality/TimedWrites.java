@@ -89,8 +89,11 @@ public final class TimedWrites {
     }
 
     private static <K, V> @Nullable V value(DotMap<K, DotFun<Stamped<V>>> map, int row) {
-        TimedColumn<V> column = columnOf(map);
-        return column == null ? value(map.store(row)) : column.value(row);
+        return map instanceof DotTable<K, DotFun<Stamped<V>>> table
+                        && table.column() instanceof TimedColumn<V> column
+                        && table.override(row) == null
+                ? column.value(row)
+                : value(map.store(row));
     }
 
     private static <K, V> @Nullable TimedColumn<V> columnOf(DotMap<K, DotFun<Stamped<V>>> map) {
@@ -107,7 +110,8 @@ public final class TimedWrites {
      */
     public static int present(DotMap<?, ? extends DotFun<? extends Stamped<?>>> map) {
         if (map instanceof DotTable<?, ?> table && table.column() instanceof TimedColumn<?> column) {
-            return column.present();
+            RowPatch<?, ?> patch = table.patch();
+            return column.present() + (patch == null ? 0 : patch.morePresent());
         }
         int present = 0;
         for (int row = 0; row < map.size(); row++) {
@@ -123,6 +127,10 @@ public final class TimedWrites {
      * @return the packed time, 0 if no key was removed
      */
     public static long takeGone(DotMap<?, ?> map) {
+        if (map instanceof DotTable<?, ?> table && table.isShared()) {
+            RowPatch<?, ?> patch = table.patch();
+            return patch == null ? 0 : patch.takeGone();
+        }
         return map instanceof DotTable<?, ?> table && table.column() instanceof TimedColumn<?> column
                 ? column.takeGone()
                 : 0;
@@ -195,6 +203,9 @@ public final class TimedWrites {
     public static <K, V> @Nullable DotMap<K, DotFun<Stamped<V>>> write(
             DotMap<K, DotFun<Stamped<V>>> map, DotStore.Owner editor, K key, @Nullable V value, EventSource source) {
         DotTable<K, DotFun<Stamped<V>>> table = owned(map, editor);
+        if (table.isShared()) {
+            return writeShared(table, key, null, value, source);
+        }
         int hash = KeyRows.hash(key);
         int place = table.rows().place(key, hash);
         TimedColumn<V> column = columnOf(table);
@@ -225,6 +236,9 @@ public final class TimedWrites {
             @Nullable V value,
             EventSource source) {
         DotTable<K, DotFun<Stamped<V>>> table = owned(map, editor);
+        if (table.isShared()) {
+            return writeShared(table, key, time, value, source);
+        }
         int hash = KeyRows.hash(key);
         int place = table.rows().place(key, hash);
         TimedColumn<V> column = columnOf(table);
@@ -232,6 +246,37 @@ public final class TimedWrites {
         return isSimple && Long.compareUnsigned(time.packed(), time(column, place)) > 0
                 ? write(table, place, key, hash, time.packed(), value, source)
                 : null;
+    }
+
+    /* the same for a table whose arrays must not be edited */
+    private static <K, V> @Nullable DotMap<K, DotFun<Stamped<V>>> writeShared(
+            DotTable<K, DotFun<Stamped<V>>> table,
+            K key,
+            @Nullable HybridTimestamp given,
+            @Nullable V value,
+            EventSource source) {
+        DotFun<Stamped<V>> before = table.get(key);
+        long previous = before == null ? 0 : latest(before).packed();
+        if ((before != null && before.size() != 1)
+                || (given != null && Long.compareUnsigned(given.packed(), previous) <= 0)) {
+            return null;
+        }
+        long time = given == null ? source.nextTime(previous) : given.packed();
+        ReplicaId replica = source.replica();
+        long event = source.nextEvent();
+        OneDotMap.check(key, replica, event);
+        OneWrite<K, V> write = before == null
+                ? new OneWrite<>(key, replica, event, time, value)
+                : new Overwrite<>(
+                        key,
+                        replica,
+                        event,
+                        time,
+                        value,
+                        before.dot(0).replica(),
+                        before.dot(0).counter());
+        table.set(key, write.store());
+        return write;
     }
 
     private static <K, V> DotTable<K, DotFun<Stamped<V>>> owned(

@@ -2,13 +2,10 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
@@ -23,7 +20,6 @@ import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
-import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,42 +110,38 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     }
 
     /**
-     * Returns the present keys. Takes O(keys), including removed keys that are not compacted.
+     * Returns the present keys, in O(1). Iterating them also passes the removed keys that are not compacted.
      *
      * @return the present keys
      */
     public Set<K> keys() {
-        return store().entries().stream()
-                .filter(entry -> isThere(entry.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+        return value().keySet();
     }
 
     /**
-     * Returns the number of present keys. Takes O(keys), including removed keys that are not compacted.
+     * Returns the number of present keys. The first call counts them, later ones take time for the keys changed since.
      *
      * @return the number of keys
      */
     public int size() {
-        return keys().size();
+        return sizeOf(frozenStore());
+    }
+
+    private static int sizeOf(DotMap<?, CountStore> snapshot) {
+        return snapshot.sum(CounterMap.class, (key, counts) -> isThere(counts) ? 1 : 0);
     }
 
     /** Returns whether no key is present. */
     @Override
     public boolean isVacant() {
-        return store().entries().stream().noneMatch(entry -> isThere(entry.getValue()));
+        return size() == 0;
     }
 
-    /** Returns the counts by key, of any size. Takes O(keys), including removed keys that are not compacted. */
+    /** Returns the current counts by key, of any size, in O(1). */
     @Override
     public Map<K, BigInteger> value() {
-        Map<K, BigInteger> counts = new HashMap<>();
-        store().forEach((key, store) -> {
-            if (isThere(store)) {
-                counts.put(key, store.sum());
-            }
-        });
-        return Collections.unmodifiableMap(counts);
+        DotMap<K, CountStore> snapshot = frozenStore();
+        return snapshot.asMap((key, counts) -> isThere(counts) ? counts.sum() : null, () -> sizeOf(snapshot));
     }
 
     /**
@@ -263,12 +255,18 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         present.forEach((key, counts) -> counts.forEachVisibleDot(action));
     }
 
+    @Override
+    public void forEachChangedDot(
+            DotMap<K, CountStore> before, DotMap<K, CountStore> after, DotConsumer gone, DotConsumer added) {
+        before.forEachChangedDot(after, CountStore::forEachVisibleDot, gone, added);
+    }
+
     /** For an added or removed key, reports the change from or to 0, even if its count was 0. */
     @Override
     public @Nullable MapChange<K, ValueChange<BigInteger>> change(
             DotMap<K, CountStore> before, DotMap<K, CountStore> after) {
         MapChange.Collector<K, ValueChange<BigInteger>> changes = new MapChange.Collector<>();
-        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        before.forEachDifference(after, (key, old, now) -> compare(key, old, now, changes));
         return changes.change();
     }
 

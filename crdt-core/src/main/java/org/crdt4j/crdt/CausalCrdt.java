@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causal<S>, C> {
 
     /* The store may be edited in place only while it carries `owner`. state() hands the store out and drops the owner in O(1); the next
-     * edit then takes a new owner and copies once. The context grows only by new dots (ReplicaContext.nextDot) and by joins. */
+     * edit then takes a new owner, and a version of the store that shares most of it. The context grows only by new dots (ReplicaContext.nextDot) and by joins. */
 
     private final ReplicaContext replicaContext;
     private S store;
@@ -320,6 +320,23 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
+     * Passes on how the {@linkplain #forEachVisibleDot(DotConsumer) visible dots} differ between two versions of a store. A replica keeps its
+     * digest up to date with this. By default it visits all dots of both; a type with large stores leaves out the parts that they share. May
+     * be called while another thread reads this object.
+     *
+     * @param before an earlier store, which has not been edited since
+     * @param after a later store, which is not edited any more either
+     * @param gone receives the dots to subtract
+     * @param added receives the dots to add; a dot that stays may be passed to both
+     */
+    public void forEachChangedDot(S before, S after, DotConsumer gone, DotConsumer added) {
+        if (before != after) {
+            forEachVisibleDot(before, gone);
+            forEachVisibleDot(after, added);
+        }
+    }
+
+    /**
      * Returns whether an observer is set, so that reports are only created when needed.
      *
      * @return whether reports are wanted
@@ -365,7 +382,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     }
 
     /**
-     * Returns the store as an immutable value. The next edit copies it once.
+     * Returns the store as an immutable value, in O(1). The next edit makes a new version of it.
      *
      * @return the store, which does not change any more
      */

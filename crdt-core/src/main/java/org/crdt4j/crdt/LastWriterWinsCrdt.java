@@ -18,7 +18,6 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -273,13 +272,22 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     @Override
     public final @Nullable C change(DotMap<K, DotFun<Stamped<V>>> before, DotMap<K, DotFun<Stamped<V>>> after) {
         Changes<K, V, C> changes = changes();
-        Sets.union(before.keys(), after.keys()).forEach(key -> changes.put(key, before.get(key), after.get(key)));
+        before.forEachDifference(after, changes::put);
         return changes.change();
     }
 
     @Override
     protected final void forEachVisibleDot(DotMap<K, DotFun<Stamped<V>>> present, DotConsumer action) {
         present.forEach((key, writes) -> LastWriterWins.forVisibleDot(writes, action));
+    }
+
+    @Override
+    public final void forEachChangedDot(
+            DotMap<K, DotFun<Stamped<V>>> before,
+            DotMap<K, DotFun<Stamped<V>>> after,
+            DotConsumer gone,
+            DotConsumer added) {
+        before.forEachChangedDot(after, LastWriterWins::forVisibleDot, gone, added);
     }
 
     @Override

@@ -120,6 +120,11 @@ public final class FieldObject<T extends CausalCrdt<S, C>, S extends DotStore<S>
     }
 
     @Override
+    public void forEachChangedDot(FieldStore before, FieldStore after, DotConsumer gone, DotConsumer added) {
+        over(after).forEachChangedDot(content(before), content(after), gone, added);
+    }
+
+    @Override
     protected FieldStore compact(FieldStore present, VersionVector stable, Owner editor) {
         T compacted = over(present);
         compacted.compact(stable);

@@ -96,6 +96,11 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     }
 
     @Override
+    public FieldStore addition() {
+        return with(content.addition());
+    }
+
+    @Override
     public FieldStore removed() {
         return with(content.removed());
     }

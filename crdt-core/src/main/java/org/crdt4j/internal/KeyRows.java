@@ -4,6 +4,7 @@ package org.crdt4j.internal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public final class KeyRows<K> {
      * Comparable keys in trees. */
 
     /** The maximum number of keys with the same hash code in one probe. */
-    static final int MAX_EQUAL = 16;
+    public static final int MAX_EQUAL = 16;
 
     private static final int MIN_BITS = 2;
     private static final int SMALL = 1 << 10;
@@ -84,6 +85,11 @@ public final class KeyRows<K> {
     /** Returns the number of insertions and removals so far, so that iterators can detect them. */
     public int edits() {
         return edits;
+    }
+
+    /** Continues the count of another table, which this one replaces. */
+    public void setEdits(int count) {
+        edits = count;
     }
 
     /** Returns the key of a row. */
@@ -247,6 +253,43 @@ public final class KeyRows<K> {
         index = NONE;
         bits = 0;
         room = keys.length;
+    }
+
+    /** Drops the rows from a number on, and gives some of the others new keys. All keys must be distinct afterwards. */
+    public void rewrite(int kept, int[] rows, IntFunction<K> newKeys) {
+        while (size > kept) {
+            remove(size - 1);
+        }
+        for (int row : rows) {
+            if (rowsOfEqualHashes != null) {
+                rowsOfEqualHashes.remove(keys[row]);
+            } else {
+                closeGap(cellOf(row), -1, -1);
+            }
+        }
+        boolean isCrowded = false;
+        for (int row : rows) {
+            keys[row] = newKeys.apply(row);
+            hashes[row] = hash(keys[row]);
+            if (rowsOfEqualHashes != null) {
+                rowsOfEqualHashes.put(keys[row], row);
+            } else {
+                place(row);
+                isCrowded |= countEqual(hashes[row]) > MAX_EQUAL;
+            }
+        }
+        if (isCrowded) {
+            giveUpIndex();
+        }
+    }
+
+    private int countEqual(int hash) {
+        int last = index.length - 1;
+        int equal = 0;
+        for (int at = hash >>> -bits; index[at] != 0; at = (at + 1) & last) {
+            equal += hashes[(index[at] & last) - 1] == hash ? 1 : 0;
+        }
+        return equal;
     }
 
     /** Removes a row and moves the last one into its place. */

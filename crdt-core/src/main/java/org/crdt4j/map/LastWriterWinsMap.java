@@ -4,8 +4,6 @@ package org.crdt4j.map;
 import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -112,9 +110,11 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         return new Entries();
     }
 
+    /** Returns the current entries, in O(1). */
     @Override
     public Map<K, V> value() {
-        return Collections.unmodifiableMap(new HashMap<>(entries()));
+        DotMap<K, DotFun<Stamped<V>>> snapshot = frozenStore();
+        return snapshot.asMap((key, writes) -> TimedWrites.value(writes), () -> TimedWrites.present(snapshot));
     }
 
     /**

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.JoinScope;
@@ -19,7 +18,6 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LiveSet;
-import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Removes and clears cancel exactly the puts that their author had seen. A key is present while it has a value.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting or removing a value, lookups, and joining a delta of one value
- * take O(1); removing a key takes O(its values). With an observer, a join copies the values of each key that it changes. There are no
+ * take O(1); removing a key takes O(its values). There are no
  * tombstones. Keys and values need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
@@ -99,8 +97,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     }
 
     private DotMap<V, DotSet> valuesOf(Object key) {
-        DotMap<V, DotSet> values = store().get(key);
-        return values == null ? DotMap.empty() : values;
+        return orEmpty(store().get(key));
     }
 
     /**
@@ -113,27 +110,22 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     }
 
     /**
-     * Returns the number of pairs of a key and a value. Takes O(keys).
+     * Returns the number of pairs of a key and a value. The first call counts them, later ones take time for the keys changed since.
      *
      * @return the number of pairs
      */
     public int size() {
-        int size = 0;
-        for (Map.Entry<K, DotMap<V, DotSet>> entry : store().entries()) {
-            size += entry.getValue().size();
-        }
-        return size;
+        return frozenStore().sum(MultiMap.class, (key, values) -> values.size());
     }
 
     /**
-     * Returns the current values by key. Takes O(keys); the next change then copies once what it changes.
+     * Returns the current values by key, in O(1).
      *
      * @return an unmodifiable map of unmodifiable sets, none of them empty
      */
     public Map<K, Set<V>> entries() {
-        Map<K, Set<V>> entries = new HashMap<>();
-        frozenStore().forEach((key, values) -> entries.put(key, values.keys()));
-        return Collections.unmodifiableMap(entries);
+        DotMap<K, DotMap<V, DotSet>> snapshot = frozenStore();
+        return snapshot.asMap((key, values) -> values.keys(), snapshot::size);
     }
 
     @Override
@@ -249,7 +241,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     public @Nullable MapChange<K, SetChange<V>> change(
             DotMap<K, DotMap<V, DotSet>> before, DotMap<K, DotMap<V, DotSet>> after) {
         MapChange.Collector<K, SetChange<V>> changes = new MapChange.Collector<>();
-        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        before.forEachDifference(after, (key, old, now) -> compare(key, old, now, changes));
         return changes.change();
     }
 
@@ -258,11 +250,26 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
             @Nullable DotMap<V, DotSet> before,
             @Nullable DotMap<V, DotSet> after,
             MapChange.Collector<K, SetChange<V>> changes) {
-        Set<V> old = before == null ? Set.of() : before.keys();
-        Set<V> now = after == null ? Set.of() : after.keys();
-        if (!old.equals(now)) {
-            SetChange<V> change = new SetChange<>(Sets.difference(now, old), Sets.difference(old, now));
-            changes.put(key, !old.isEmpty(), !now.isEmpty(), change);
+        SetChange.Collector<V> values = new SetChange.Collector<>();
+        orEmpty(before).forEachDifference(orEmpty(after), values);
+        SetChange<V> change = values.change();
+        if (change != null) {
+            changes.put(key, !orEmpty(before).isEmpty(), !orEmpty(after).isEmpty(), change);
         }
+    }
+
+    @Override
+    public void forEachChangedDot(
+            DotMap<K, DotMap<V, DotSet>> before,
+            DotMap<K, DotMap<V, DotSet>> after,
+            DotConsumer gone,
+            DotConsumer added) {
+        before.forEachDifference(
+                after,
+                (key, old, now) -> orEmpty(old).forEachChangedDot(orEmpty(now), DotSet::forEachDot, gone, added));
+    }
+
+    private DotMap<V, DotSet> orEmpty(@Nullable DotMap<V, DotSet> values) {
+        return values == null ? DotMap.empty() : values;
     }
 }

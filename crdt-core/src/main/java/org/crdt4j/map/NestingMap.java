@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -25,7 +24,6 @@ import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
-import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,24 +94,34 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     }
 
     /**
-     * Returns the keys.
+     * Returns the current keys, in O(1). The first call of their {@code size} counts them, later ones take time for the keys changed since.
      *
      * @return the present keys
      */
     public final Set<K> keys() {
-        return store().entries().stream()
-                .filter(entry -> isAlive(entry.getKey(), entry.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+        DotMap<K, KeyStore<S>> snapshot = frozenStore();
+        return snapshot.<Boolean>asMap(
+                        (key, entry) -> isAliveInSnapshot(key, entry) ? true : null, () -> sizeOf(snapshot))
+                .keySet();
+    }
+
+    private int sizeOf(DotMap<K, KeyStore<S>> snapshot) {
+        return snapshot.sum(NestingMap.class, (key, entry) -> isAliveInSnapshot(key, entry) ? 1 : 0);
+    }
+
+    /* does not touch this object, which another thread may be changing */
+    private boolean isAliveInSnapshot(K key, KeyStore<S> entry) {
+        return !entry.alive().isEmpty()
+                || !typeOf(key).over(replicaContext(), entry.child()).isVacant();
     }
 
     /** Returns whether no key is present. */
     @Override
     public final boolean isVacant() {
-        return store().entries().stream().noneMatch(entry -> isAlive(entry.getKey(), entry.getValue()));
+        return sizeOf(frozenStore()) == 0;
     }
 
-    /** Returns the values of the children by key. */
+    /** Returns the values of the children by key. Takes O(keys), plus the time for these values. */
     @Override
     public final Map<K, Object> value() {
         Map<K, Object> values = new HashMap<>();
@@ -191,9 +199,11 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         }
         context.addAll(childDelta.context());
         KeyStore<S> after = new KeyStore<>(keeps ? fresh : aliveBefore, storeOf(updated));
+        /* a receiver would search its whole child for what an empty store has removed */
+        S changed = childDelta.isBottom() ? childDelta.store().addition() : childDelta.store();
         Causal<DotMap<K, KeyStore<S>>> delta = commit(
                 store().put(key, after, owner()),
-                DotMap.touching(key, new KeyStore<>(fresh, childDelta.store())),
+                DotMap.touching(key, new KeyStore<>(fresh, changed)),
                 context.snapshot());
         reportKey(key, before, after);
         return delta;
@@ -264,9 +274,29 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     }
 
     @Override
+    public final void forEachChangedDot(
+            DotMap<K, KeyStore<S>> before, DotMap<K, KeyStore<S>> after, DotConsumer gone, DotConsumer added) {
+        before.forEachDifference(after, (key, earlier, later) -> {
+            KeyStore<S> old = shown(key, earlier);
+            KeyStore<S> now = shown(key, later);
+            old.alive().forEachDot(gone);
+            now.alive().forEachDot(added);
+            if (old.child() != now.child()) {
+                child(key, now.child()).forEachChangedDot(old.child(), now.child(), gone, added);
+            }
+        });
+    }
+
+    private KeyStore<S> shown(K key, @Nullable KeyStore<S> entry) {
+        return entry != null && isAlive(key, entry)
+                ? entry
+                : new KeyStore<>(DotSet.empty(), typeOf(key).bottomStore());
+    }
+
+    @Override
     public final @Nullable R change(DotMap<K, KeyStore<S>> before, DotMap<K, KeyStore<S>> after) {
         MapChange.Collector<K, Optional<C>> changes = new MapChange.Collector<>();
-        Sets.union(before.keys(), after.keys()).forEach(key -> compare(key, before.get(key), after.get(key), changes));
+        before.forEachDifference(after, (key, old, now) -> compare(key, old, now, changes));
         return reportOrNull(changes.change());
     }
 
@@ -299,7 +329,9 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         CausalType<T, S, C> type = typeOf(key);
         S old = was && before != null ? before.child() : type.bottomStore();
         S now = is && after != null ? after.child() : type.bottomStore();
-        Optional<C> inside = Optional.ofNullable(child(key, now).change(old, now));
+        Optional<C> inside = old == now
+                ? Optional.empty()
+                : Optional.ofNullable(child(key, now).change(old, now));
         if (was != is || inside.isPresent()) {
             changes.put(key, was, is, inside);
         }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +16,30 @@ import org.jspecify.annotations.Nullable;
 final class MapView<K, V> extends AbstractMap<K, V> {
 
     private final Function<Object, Optional<V>> values;
+    private final Predicate<Object> contains;
     private final IntSupplier size;
+    private final Supplier<Set<K>> keys;
     private final Supplier<Map<K, V>> snapshot;
 
     MapView(Function<Object, Optional<V>> values, IntSupplier size, Supplier<Map<K, V>> snapshot) {
+        this(
+                values,
+                key -> values.apply(key).isPresent(),
+                size,
+                () -> snapshot.get().keySet(),
+                snapshot);
+    }
+
+    /** Creates a view of a map whose keys are cheaper to read than its values. */
+    MapView(
+            Function<Object, Optional<V>> values,
+            Predicate<Object> contains,
+            IntSupplier size,
+            Supplier<Set<K>> keys,
+            Supplier<Map<K, V>> snapshot) {
         this.values = values;
+        this.contains = contains;
+        this.keys = keys;
         this.size = size;
         this.snapshot = snapshot;
     }
@@ -31,7 +51,7 @@ final class MapView<K, V> extends AbstractMap<K, V> {
 
     @Override
     public boolean containsKey(@Nullable Object key) {
-        return key != null && values.apply(key).isPresent();
+        return key != null && contains.test(key);
     }
 
     @Override
@@ -46,11 +66,16 @@ final class MapView<K, V> extends AbstractMap<K, V> {
 
     @Override
     public Set<K> keySet() {
-        return snapshot.get().keySet();
+        return keys.get();
     }
 
     @Override
     public Collection<V> values() {
         return snapshot.get().values();
+    }
+
+    @Override
+    public String toString() {
+        return snapshot.get().toString();
     }
 }

@@ -93,7 +93,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException as {@link #write(Record)} does
      */
     public <R extends Record> void write(R before, R after) {
-        object.checkUpdate(document -> document.write(after));
+        object.checkUpdate(trial -> trial.write(before, after));
         object.update(document -> document.write(before, after));
     }
 
@@ -123,7 +123,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
         object.update(document -> {
             R before = document.read(policy);
             R after = change.apply(before);
-            object.checkUpdate(trial -> trial.write(policy, after));
+            object.checkUpdate(trial -> trial.write(policy, before, after));
             document.write(policy, before, after);
         });
     }

@@ -47,6 +47,10 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
      */
     public abstract <R> Optional<R> read(Object key, Function<? super T, ? extends R> query);
 
+    /** Returns a live view. Its {@code values()} and {@code entrySet()} read every child, like {@link #snapshot}. */
+    @Override
+    public abstract Map<K, Object> view();
+
     @Override
     public abstract boolean containsKey(Object key);
 
@@ -67,7 +71,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     }
 
     /**
-     * Returns the current values of the children by key.
+     * Returns the current values of the children by key. Takes O(keys), plus the time for these values.
      *
      * @return an immutable copy
      */
@@ -122,7 +126,12 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
 
         @Override
         public Map<K, Object> view() {
-            return new MapView<>(key -> read(key, Crdt::value), keys()::size, this::snapshot);
+            return new MapView<>(
+                    key -> read(key, Crdt::value),
+                    this::containsKey,
+                    this::size,
+                    () -> object.ask(ObservedRemoveMap::keys),
+                    this::snapshot);
         }
 
         @Override

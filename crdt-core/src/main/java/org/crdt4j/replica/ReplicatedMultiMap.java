@@ -88,13 +88,13 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         return new SetView<>(
                 value -> contains(key, value),
                 () -> object.ask(map -> map.get(key).size()),
-                () -> object.ask(map -> Set.copyOf(map.get(key))));
+                () -> snapshot().getOrDefault(key, Set.of()));
     }
 
     @Override
     public Map<K, Set<V>> view() {
         return new MapView<>(
-                key -> object.ask(map -> Optional.of(Set.copyOf(map.get(key))).filter(values -> !values.isEmpty())),
+                key -> Optional.ofNullable(snapshot().get(key)),
                 () -> object.ask(map -> map.keys().size()),
                 this::snapshot);
     }
@@ -108,11 +108,11 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         return new SetView<>(
                 key -> object.ask(map -> map.keys().contains(key)),
                 () -> object.ask(map -> map.keys().size()),
-                () -> object.ask(map -> Set.copyOf(map.keys())));
+                () -> snapshot().keySet());
     }
 
     /**
-     * Returns the number of pairs of a key and a value. Takes O(keys).
+     * Returns the number of pairs of a key and a value.
      *
      * @return the current size
      */

@@ -43,4 +43,9 @@ final class SetView<E> extends AbstractSet<E> {
     public Spliterator<E> spliterator() {
         return snapshot.get().spliterator();
     }
+
+    @Override
+    public String toString() {
+        return snapshot.get().toString();
+    }
 }

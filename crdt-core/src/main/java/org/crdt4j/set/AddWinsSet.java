@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
@@ -22,7 +23,6 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.LiveSet;
-import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +91,7 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         return new LiveSet<>(() -> store().keys().iterator(), this::size, this::contains);
     }
 
-    /** Returns the current elements. Takes O(1); the next change then copies the set once. */
+    /** Returns the current elements, in O(1). */
     @Override
     public Set<E> value() {
         return frozenStore().keys();
@@ -228,8 +228,14 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
 
     @Override
     public @Nullable SetChange<E> change(DotMap<E, DotSet> before, DotMap<E, DotSet> after) {
-        Set<E> added = Sets.difference(after.keys(), before.keys());
-        Set<E> removed = Sets.difference(before.keys(), after.keys());
-        return added.isEmpty() && removed.isEmpty() ? null : new SetChange<>(added, removed);
+        SetChange.Collector<E> changes = new SetChange.Collector<>();
+        before.forEachDifference(after, changes);
+        return changes.change();
+    }
+
+    @Override
+    public void forEachChangedDot(
+            DotMap<E, DotSet> before, DotMap<E, DotSet> after, DotConsumer gone, DotConsumer added) {
+        before.forEachChangedDot(after, DotSet::forEachDot, gone, added);
     }
 }

@@ -3,8 +3,6 @@ package org.crdt4j.set;
 
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -108,9 +106,12 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
                 this::contains);
     }
 
+    /** Returns the current elements, in O(1). */
     @Override
     public Set<E> value() {
-        return Collections.unmodifiableSet(new HashSet<>(elements()));
+        DotMap<E, DotFun<Stamped<Boolean>>> snapshot = frozenStore();
+        return snapshot.asMap((element, writes) -> TimedWrites.value(writes), () -> TimedWrites.present(snapshot))
+                .keySet();
     }
 
     /**

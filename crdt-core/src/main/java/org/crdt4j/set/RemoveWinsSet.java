@@ -2,9 +2,7 @@
 package org.crdt4j.set;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -90,6 +88,10 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         return events != null && events.isThere();
     }
 
+    private static int sizeOf(DotMap<?, RemoveWins> snapshot) {
+        return snapshot.sum(RemoveWinsSet.class, (element, events) -> isIn(events) ? 1 : 0);
+    }
+
     private static <E> int count(DotMap<E, RemoveWins> store) {
         int count = 0;
         for (Map.Entry<E, RemoveWins> entry : store.entries()) {
@@ -106,7 +108,7 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
     @Override
     public int size() {
         if (size < 0) {
-            size = count(store());
+            size = sizeOf(frozenStore());
         }
         return size;
     }
@@ -128,9 +130,14 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
                 this::contains);
     }
 
+    /** Returns the current elements, in O(1). */
     @Override
     public Set<E> value() {
-        return Collections.unmodifiableSet(new HashSet<>(elements()));
+        DotMap<E, RemoveWins> snapshot = frozenStore();
+        int known = size;
+        return snapshot.<Boolean>asMap(
+                        (element, events) -> isIn(events) ? true : null, () -> known < 0 ? sizeOf(snapshot) : known)
+                .keySet();
     }
 
     /**
@@ -293,18 +300,25 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
 
     @Override
     protected void forEachVisibleDot(DotMap<E, RemoveWins> present, DotConsumer action) {
-        present.forEach((element, events) -> {
-            if (events.isThere()) {
-                events.forEachDot(action);
-            }
-        });
+        present.forEach((element, events) -> forVisibleDots(events, action));
+    }
+
+    @Override
+    public void forEachChangedDot(
+            DotMap<E, RemoveWins> before, DotMap<E, RemoveWins> after, DotConsumer gone, DotConsumer added) {
+        before.forEachChangedDot(after, RemoveWinsSet::forVisibleDots, gone, added);
+    }
+
+    private static void forVisibleDots(RemoveWins events, DotConsumer action) {
+        if (events.isThere()) {
+            events.forEachDot(action);
+        }
     }
 
     @Override
     public @Nullable SetChange<E> change(DotMap<E, RemoveWins> before, DotMap<E, RemoveWins> after) {
         SetChange.Collector<E> changes = new SetChange.Collector<>();
-        before.forEach((element, events) -> changes.put(element, isIn(events), isIn(after.get(element))));
-        after.forEach((element, events) -> changes.put(element, isIn(before.get(element)), isIn(events)));
+        before.forEachDifference(after, (element, old, now) -> changes.put(element, isIn(old), isIn(now)));
         return changes.change();
     }
 

@@ -32,6 +32,9 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     /* null until a row needs it: small objects are sent whole */
     private @Nullable RemovalLog removals;
 
+    /* null if the object is small */
+    private @Nullable CountedVersion<S> counted;
+
     DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context) {
         this(name, type, type.create(context), context);
     }
@@ -243,12 +246,10 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public Fingerprint visibleFingerprint(long secret) {
-        long object = Fingerprint.hashName(name());
-        Fingerprint[] sum = {Fingerprint.ZERO};
-        /* readers may continue: only the counting thread changes the store */
-        crdt().forEachVisibleDot(
-                        (origin, counter) -> sum[0] = sum[0].plus(Fingerprint.of(secret, object, origin, counter)));
-        return sum[0];
+        /* readers may continue: only the counting thread changes the store, and a reader at most freezes it too */
+        CountedVersion<S> now = CountedVersion.of(crdt(), name(), secret, counted);
+        counted = (counted != null && !now.store().isEmpty()) || now.isWorthKeeping() ? now : null;
+        return now.fingerprint();
     }
 
     @Override
