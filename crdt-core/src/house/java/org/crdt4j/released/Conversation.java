@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 
 /** What two replicas send each other until both have seen the same. */
 public final class Conversation {
@@ -18,19 +19,27 @@ public final class Conversation {
      * @return the messages that the second one received
      */
     public static List<byte[]> between(AnyReplica one, AnyReplica other) {
+        return between(one.digest(), one::receive, other.digest(), other::receive);
+    }
+
+    static List<byte[]> between(
+            byte[] digestOfOne,
+            Function<byte[], List<byte[]>> one,
+            byte[] digestOfOther,
+            Function<byte[], List<byte[]>> other) {
         List<byte[]> received = new ArrayList<>();
-        Deque<byte[]> toOne = new ArrayDeque<>(List.of(other.digest()));
-        Deque<byte[]> toOther = new ArrayDeque<>(List.of(one.digest()));
+        Deque<byte[]> toOne = new ArrayDeque<>(List.of(digestOfOther));
+        Deque<byte[]> toOther = new ArrayDeque<>(List.of(digestOfOne));
         while (!toOne.isEmpty() || !toOther.isEmpty()) {
             if (received.size() > MANY) {
                 throw new IllegalStateException("they never stop replying");
             }
             if (!toOther.isEmpty()) {
                 received.add(toOther.peek());
-                toOne.addAll(other.receive(toOther.remove()));
+                toOne.addAll(other.apply(toOther.remove()));
             }
             if (!toOne.isEmpty()) {
-                toOther.addAll(one.receive(toOne.remove()));
+                toOther.addAll(one.apply(toOne.remove()));
             }
         }
         return received;

@@ -2,12 +2,15 @@
 package org.crdt4j.released;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -15,61 +18,79 @@ import java.util.stream.Stream;
  * upgrade: they may call only what was released, and are talked to through an interface that has types of the JDK alone.
  *
  * <pre>{@code
- * AnyReplica old = ReleasedVersion.start(AnyReplica.class, ReplicaProgram.class);
+ * AnyReplica old = ReleasedVersion.V0_2_0.start(AnyReplica.class, ReplicaProgram.class);
  * AnyReplica today = new ReplicaProgram();
  * }</pre>
  */
-public final class ReleasedVersion extends URLClassLoader {
-    private static final Path RELEASE = Path.of("..", "released", "0.1.0");
+public enum ReleasedVersion {
+    V0_1_0,
+    V0_2_0;
 
-    static {
-        registerAsParallelCapable();
-    }
-
-    private final Class<?> face;
-
-    private ReleasedVersion(Class<?> face, URL[] classes) {
-        super(classes, ReleasedVersion.class.getClassLoader());
-        this.face = face;
-    }
+    /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
+    private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();
 
     /**
      * Makes an object of a program that runs on the released classes.
      *
      * @param face what both versions see of it
      * @param program a public class with a public constructor without parameters
-     * @return the program
-     * @param <T> what both versions see of it
      */
-    public static <T> T start(Class<T> face, Class<? extends T> program)
-            throws IOException, ReflectiveOperationException {
-        List<URL> classes = new ArrayList<>();
-        for (Path jar : jars()) {
-            classes.add(jar.toUri().toURL());
-        }
-        classes.add(program.getProtectionDomain().getCodeSource().getLocation());
-        // Open as long as the program is in use: it loads classes whenever it needs them.
-        ReleasedVersion loader = new ReleasedVersion(face, classes.toArray(URL[]::new));
-        return face.cast(loader.loadClass(program.getName()).getConstructor().newInstance());
-    }
-
-    /** The jars of the release. */
-    public static List<Path> jars() throws IOException {
-        try (Stream<Path> files = Files.list(RELEASE)) {
-            return files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList();
+    public <T> T start(Class<T> face, Class<? extends T> program) {
+        Loader loader = LOADERS.computeIfAbsent(List.of(this, face), key -> new Loader(face, classPath(program)));
+        try {
+            return face.cast(
+                    loader.loadClass(program.getName()).getConstructor().newInstance());
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException(program.getName() + " does not run on " + this, failure);
         }
     }
 
+    /** {@return whether this is the given version or a later one} */
+    public boolean isAtLeast(ReleasedVersion other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** {@return the number, such as 0.2.0} */
     @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith("org.crdt4j.") || name.equals(face.getName())) {
-            return super.loadClass(name, resolve);
+    public String toString() {
+        return name().substring(1).replace('_', '.');
+    }
+
+    private URL[] classPath(Class<?> program) {
+        try (Stream<Path> jars = Files.list(Path.of("..", "released", toString()))) {
+            List<URL> classes = new ArrayList<>();
+            for (Path jar : jars.sorted().toList()) {
+                classes.add(jar.toUri().toURL());
+            }
+            classes.add(program.getProtectionDomain().getCodeSource().getLocation());
+            return classes.toArray(URL[]::new);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
-        synchronized (getClassLoadingLock(name)) {
-            Class<?> loaded = findLoadedClass(name);
-            return loaded == null ? findClass(name) : loaded;
+    }
+
+    /** Never falls back to today's classes, except for the interface. */
+    private static final class Loader extends URLClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        private final Class<?> face;
+
+        Loader(Class<?> face, URL[] classes) {
+            super(classes, ReleasedVersion.class.getClassLoader());
+            this.face = face;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith("org.crdt4j.") || name.equals(face.getName())) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                return loaded == null ? findClass(name) : loaded;
+            }
         }
     }
 }

@@ -11,12 +11,12 @@ import org.crdt4j.op.OpGrowOnlyCounter;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The release cannot delete operation-based objects. It must neither mix their generations nor stop receiving other objects. */
+/** 0.1.0 cannot delete operation-based objects. It must neither mix their generations nor stop receiving other objects. */
 final class DeletionBesideTheReleaseTest {
 
     @Test
-    void oldReplica_refusesTheDeletion_andReceivesEverythingElse() throws Exception {
-        AnyReplica old = ReleasedVersion.start(AnyReplica.class, ReplicaProgram.class);
+    void oldReplica_refusesTheDeletion_andReceivesEverythingElse() {
+        AnyReplica old = ReleasedVersion.V0_1_0.start(AnyReplica.class, ReplicaProgram.class);
         old.open(1);
         old.changeEveryType("eu");
         String before = old.valuesOfEveryType().get("op grow");

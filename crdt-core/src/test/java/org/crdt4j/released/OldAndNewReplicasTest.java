@@ -8,15 +8,23 @@ import java.util.List;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nodes of a cluster are upgraded one by one, so replicas of the released version and of today's exchange messages. */
+/** Nodes of a cluster are upgraded one by one, so replicas of a released version and of today's exchange messages. */
+@ParameterizedClass
+@EnumSource(ReleasedVersion.class)
 final class OldAndNewReplicasTest {
+    @Parameter
+    private ReleasedVersion release;
+
     private AnyReplica old;
     private AnyReplica today;
 
     @BeforeEach
-    void open() throws Exception {
-        old = ReleasedVersion.start(AnyReplica.class, ReplicaProgram.class);
+    void open() {
+        old = release.start(AnyReplica.class, ReplicaProgram.class);
         today = new ReplicaProgram();
         old.open(1);
         today.open(2);
@@ -86,7 +94,7 @@ final class OldAndNewReplicasTest {
     }
 
     @Test
-    void audit_isIgnoredByTheOldOne_andFindsNoDifferenceInAnyType() {
+    void audit_findsNoDifferenceInAnyType() {
         old.changeEveryType("eu");
         today.changeEveryType("us");
         Conversation.between(old, today);

@@ -42,8 +42,8 @@ final class ReleasedMessagesTest {
 
     /** What a released replica sends to another one: pushes, then what it takes until both have the same, then everything. */
     private static byte[] write() throws IOException, ReflectiveOperationException {
-        AnyReplica sender = ReleasedVersion.start(AnyReplica.class, ReplicaProgram.class);
-        AnyReplica receiver = ReleasedVersion.start(AnyReplica.class, ReplicaProgram.class);
+        AnyReplica sender = ReleasedVersion.V0_1_0.start(AnyReplica.class, ReplicaProgram.class);
+        AnyReplica receiver = ReleasedVersion.V0_1_0.start(AnyReplica.class, ReplicaProgram.class);
         sender.open(1);
         receiver.open(2);
         sender.changeEveryType("eu");

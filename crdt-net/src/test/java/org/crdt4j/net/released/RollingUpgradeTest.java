@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.crdt4j.released.ReleasedVersion;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Upgrades a cluster of the released version to the current one, node by node, with the same directories and without interruption. */
+/** Upgrades a cluster of a released version to the current one, node by node, with the same directories and without interruption. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("dublin", "madrid", "oslo");
@@ -30,10 +31,11 @@ final class RollingUpgradeTest {
         nodes.forEach(AnyNode::stop);
     }
 
-    @Test
-    void eachNodeIsReplaced_nothingIsLost() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void eachNodeIsReplaced_nothingIsLost(ReleasedVersion release) throws Exception {
         for (String name : NAMES) {
-            nodes.add(started(ReleasedVersion.start(AnyNode.class, NodeProgram.class), name));
+            nodes.add(started(release.start(AnyNode.class, NodeProgram.class), name));
         }
         sell("before", nodes);
         for (int replaced = 0; replaced < NAMES.size(); replaced++) {
