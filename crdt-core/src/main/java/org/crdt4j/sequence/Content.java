@@ -10,7 +10,7 @@ import org.crdt4j.crdt.WireOutput;
 /**
  * The kind of elements in a sequence: characters in a {@code char[]}, or values in an {@code Object[]}.
  *
- * <p>It also sets the maximum size of a leaf, so that tests can use small ones.
+ * <p>It also sets the maximum size of a leaf and of a branch, so that tests can use small ones.
  */
 abstract class Content {
 

@@ -79,7 +79,7 @@ final class Inserter {
     /** Returns the nearest left child of an element, or the start if it has none. Safe for any thread. */
     long nearestLeft(Place place) {
         long under = order.under(place);
-        Place sibling = siblingBefore(place, under, true);
+        Place sibling = siblingBefore(place, under);
         return sibling != null && order.leftOf(sibling) == order.name(place) ? order.name(sibling) : Authors.START;
     }
 
@@ -112,7 +112,7 @@ final class Inserter {
         }
         long under = order.under(right);
         while (under != Authors.START && under != leftName) {
-            Place above = order.findNear(under);
+            Place above = order.locate(under);
             if (above == null || !order.isRemoved(above)) {
                 return false;
             }
@@ -223,10 +223,6 @@ final class Inserter {
     /* Returns the ancestor with a given `under` of the element before a place; null if that element is `under` itself, or if there is
      * none. */
     private @Nullable Place siblingBefore(Place at, long under) {
-        return siblingBefore(at, under, false);
-    }
-
-    private @Nullable Place siblingBefore(Place at, long under, boolean isReading) {
         Place place = order.previous(at);
         if (place == null || order.name(place) == under) {
             return null;
@@ -241,7 +237,7 @@ final class Inserter {
             if (above == under) {
                 return new Place(place.leaf(), place.run(), 0);
             }
-            place = isReading ? order.get(order.authors().dot(above)) : order.get(above);
+            place = order.get(above);
         }
     }
 }

@@ -3,20 +3,23 @@ package org.crdt4j.sequence;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.Thresholds;
 import org.jspecify.annotations.Nullable;
 
 /** The visible and removed elements of a sequence in their order, as runs in leaves. {@link Inserter} decides where new ones go. */
 final class Order {
 
-    /* A copy shares the leaves. Both sides get a new key, so each copies a leaf before editing it. Threads that copy a snapshot
-     * concurrently all change its key, which is harmless because a snapshot is never edited. The index of names belongs to the editor:
-     * it moves to the first copy, and is otherwise built on demand. `recent` is a hint that any thread may overwrite. Fields that
-     * readers write are transient. */
+    /* A copy shares the leaves and the index of names. Both sides get a new key, so each copies what it edits. Threads that copy a
+     * snapshot concurrently all change its key, which is harmless because a snapshot is never edited. Typing needs no index, so the first
+     * distant search builds it, in any thread; edits and copies then keep it. `recent` is a hint that any thread may overwrite. Fields
+     * that readers write are transient. */
+
+    /* the number of leaves on each side of the recent one that are scanned before an index is built */
+    private static final int NEAR = Thresholds.of(4);
 
     final Content content;
     private transient Owner key;
@@ -25,12 +28,12 @@ final class Order {
     private int nextId;
     private transient int recent;
     private transient int recentRun;
-    private final AtomicReference<@Nullable LeafIndex> leafIndex;
+    private transient volatile @Nullable NameIndex names;
 
     private final LastEdit last;
 
     Order(Content content) {
-        this(content, new Owner(), new Leaves());
+        this(content, new Owner(), new Leaves(content));
     }
 
     private Order(Content content, Owner key, Leaves leaves) {
@@ -38,7 +41,6 @@ final class Order {
         this.key = key;
         this.leaves = leaves;
         authors = new Authors(key);
-        leafIndex = new AtomicReference<>();
         last = new LastEdit();
     }
 
@@ -51,7 +53,8 @@ final class Order {
         recent = other.recent;
         recentRun = other.recentRun;
         last = other.last.copy();
-        leafIndex = new AtomicReference<@Nullable LeafIndex>(other.leafIndex.getAndSet(null));
+        /* built for the original, or each short-lived copy would build its own */
+        names = other.isShort() ? null : other.names();
         other.key = new Owner();
     }
 
@@ -61,7 +64,8 @@ final class Order {
 
     /** Returns the order of packed runs. */
     static Order of(LeafPacker parts, Authors authors) {
-        Order order = new Order(parts.content, parts.key, new Leaves(parts.leaves()));
+        Order order = new Order(parts.content, parts.key, new Leaves(parts.content));
+        parts.leaves().forEach(order.leaves::add);
         order.authors = authors;
         order.nextId = parts.nextId();
         return order;
@@ -78,6 +82,10 @@ final class Order {
 
     int leaves() {
         return leaves.size();
+    }
+
+    Leaves tree() {
+        return leaves;
     }
 
     Leaf leaf(int at) {
@@ -148,64 +156,53 @@ final class Order {
     @Nullable
     Place find(ReplicaId origin, long number) {
         long name = authors.find(origin, number);
-        return name == Authors.UNKNOWN ? null : findNear(name);
+        return name == Authors.UNKNOWN ? null : locate(name);
     }
 
-    /** Searches without the index, which is fast if the element is near the one that was found last. */
+    /** Returns the place of an element, or null if it is absent. Safe for any thread. */
     @Nullable
-    Place findNear(long name) {
-        long number = Authors.numberOf(name);
-        int start = Math.min(recent, leaves.size() - 1);
-        for (int distance = 0; distance < leaves.size(); distance++) {
-            int after = start + distance;
-            int before = start - distance;
-            Place found = after < leaves.size() ? find(after, name, number) : null;
-            if (found == null && distance > 0 && before >= 0) {
-                found = find(before, name, number);
+    Place locate(long name) {
+        if (isEmpty()) {
+            return null;
+        }
+        int start = recent;
+        int run = recentRun;
+        Leaf leaf = leaves.get(start);
+        if (run < leaf.size() && leaf.has(run, name)) {
+            return new Place(start, run, (int) (name - leaf.name(run)));
+        }
+        Place found = findIn(start, name);
+        return found == null ? search(start, name) : found;
+    }
+
+    private @Nullable Place search(int start, long name) {
+        if (names == null) {
+            for (int at = Math.min(leaves.size() - 1, start + NEAR); at >= Math.max(0, start - NEAR); at--) {
+                Place found = at == start ? null : findIn(at, name);
+                if (found != null) {
+                    return found;
+                }
             }
-            if (found != null) {
-                return found;
+            if (isShort()) {
+                return null;
             }
         }
-        return null;
+        int at = leaves.positionOf(names().find(name));
+        return at < 0 ? null : findIn(at, name);
     }
 
-    private @Nullable Place find(int leaf, long name, long number) {
-        int run = leaves.get(leaf).mayHave(number) ? leaves.get(leaf).find(name) : -1;
+    private @Nullable Place findIn(int at, long name) {
+        Leaf leaf = leaves.get(at);
+        int run = leaf.mayHave(Authors.numberOf(name)) ? leaf.find(name) : -1;
         if (run < 0) {
             return null;
         }
-        recent = leaf;
-        return new Place(leaf, run, (int) (name - leaves.get(leaf).name(run)));
+        recent = at;
+        recentRun = run;
+        return new Place(at, run, (int) (name - leaf.name(run)));
     }
 
-    /** Returns the place of an element, or null if it is absent. Only for the editor. */
-    @Nullable
-    Place locate(long name) {
-        int leaf = recent;
-        int run = recentRun;
-        if (leaf >= leaves.size()) {
-            return null;
-        }
-        if (run >= leaves.get(leaf).size() || !leaves.get(leaf).has(run, name)) {
-            run = leaves.get(leaf).find(name);
-            if (run < 0 && leaf > 0) {
-                run = leaves.get(--leaf).find(name);
-            }
-            if (run < 0) {
-                leaf = leafIndex().leafOf(name);
-                run = leaf < 0 ? -1 : leaves.get(leaf).find(name);
-            }
-            if (run < 0) {
-                return null;
-            }
-            recent = leaf;
-            recentRun = run;
-        }
-        return new Place(leaf, run, (int) (name - leaves.get(leaf).name(run)));
-    }
-
-    /** Returns the place of an element that must be present. Only for the editor. */
+    /** Returns the place of an element that must be present. Safe for any thread. */
     Place get(long name) {
         Place place = locate(name);
         if (place == null) {
@@ -219,13 +216,30 @@ final class Order {
         return Objects.requireNonNull(find(dot.replica(), dot.counter()), "an element that is referred to is missing");
     }
 
-    private LeafIndex leafIndex() {
-        LeafIndex known = leafIndex.get();
+    /* returns whether all leaves are near each other, so that no search needs an index */
+    private boolean isShort() {
+        return leaves.size() <= NEAR + 1;
+    }
+
+    private NameIndex names() {
+        NameIndex known = names;
         if (known == null) {
-            known = new LeafIndex(leaves, nextId);
-            leafIndex.set(known);
+            known = NameIndex.of(leaves);
+            names = known;
         }
         return known;
+    }
+
+    /* keeps the index up to date, if there is one */
+    private void index(long name, int count, Leaf leaf) {
+        NameIndex known = names;
+        if (known != null) {
+            NameIndex own = known.editable(key);
+            own.put(name, count, leaf.id);
+            if (own != known) {
+                names = own;
+            }
+        }
     }
 
     /** Returns the end of the range of absent numbers that begins at {@code low}, at most {@code high}. */
@@ -235,8 +249,29 @@ final class Order {
             return high;
         }
         long last = name + Math.min(high, Authors.MOST) - low;
-        long next = leaves.firstOf(name, last);
+        long next = firstOf(name, last);
         return next > last ? high : low + (next - name) - 1;
+    }
+
+    /* returns the lowest present name in a range, or high + 1 if there is none */
+    private long firstOf(long low, long high) {
+        long first = high + 1;
+        if (isShort()) {
+            for (int at = 0; at < leaves.size(); at++) {
+                first = leaves.get(at).firstOf(low, first - 1);
+            }
+            return first;
+        }
+        NameIndex known = names();
+        for (long from = low; from < first; ) {
+            long to = Math.min(high, known.alikeUntil(from));
+            int at = leaves.positionOf(known.find(from));
+            if (at >= 0) {
+                first = leaves.get(at).firstOf(from, first - 1);
+            }
+            from = to + 1;
+        }
+        return first;
     }
 
     Dot dot(Place place) {
@@ -332,16 +367,13 @@ final class Order {
         int at = last.leaf;
         int count = Content.length(units);
         Math.addExact(leaves.length(), count);
-        Leaf leaf = editable(at);
+        Leaf leaf = leaves.editable(at, key);
         leaf.extend(last.run, count);
         leaf.insertUnits(last.shown, units, 0, count);
-        LeafIndex known = leafIndex.getPlain();
-        if (known != null) {
-            known.put(name, count, leaf.id);
-        }
+        index(name, count, leaf);
         last.next += count;
         last.move(count);
-        leaves.grow(at, count);
+        leaves.grow(count);
         if (leaf.isFull()) {
             recentRun = last.run;
             divide(at);
@@ -369,8 +401,7 @@ final class Order {
             Math.addExact(leaves.length(), count);
         }
         if (leaves.size() == 0) {
-            leaves.addFirst(new Leaf(key, nextId++, content, LeafPacker.FIRST_ROOM));
-            leafIndex.set(null);
+            leaves.add(new Leaf(key, nextId++, content, LeafPacker.FIRST_ROOM));
         }
         /* at the beginning of a leaf, the elements may continue the last run of the previous leaf */
         int at = before == null ? leaves.size() - 1 : before.leaf();
@@ -380,17 +411,14 @@ final class Order {
             at--;
             run = leaves.get(at).size();
         }
-        Leaf leaf = editable(at);
+        Leaf leaf = leaves.editable(at, key);
         int unit = shownBefore(at, run) + (offset > 0 && !leaf.isRemoved(run) ? offset : 0);
         recentRun = leaf.insert(run, offset, name, count, under, leftOf);
         recent = at;
-        LeafIndex known = leafIndex.getPlain();
-        if (known != null) {
-            known.put(name, Math.abs(count), leaf.id);
-        }
+        index(name, Math.abs(count), leaf);
         if (units != null) {
             leaf.insertUnits(unit, units, 0, count);
-            leaves.grow(at, count);
+            leaves.grow(count);
         }
         if (count > 0 && leaf.name(recentRun) + leaf.length(recentRun) == name + count) {
             last.set(at, recentRun, unit + count, LastEdit.UNKNOWN, name + count);
@@ -415,9 +443,9 @@ final class Order {
     }
 
     private void remove(int at, int run, int offset, int count, int before, int index) {
-        Leaf leaf = editable(at);
+        Leaf leaf = leaves.editable(at, key);
         leaf.remove(run, offset, count, before);
-        leaves.grow(at, -count);
+        leaves.grow(-count);
         recent = at;
         recentRun = run;
         int left = offset > 0 ? run : leaf.visibleBefore(run);
@@ -469,21 +497,16 @@ final class Order {
         return true;
     }
 
-    private Leaf editable(int at) {
-        if (leaves.get(at).key != key) {
-            leaves.set(at, leaves.get(at).copy(key));
-        }
-        return leaves.get(at);
-    }
-
     private void divide(int at) {
         last.forget();
+        int kept = leaves.get(at).id;
         List<Leaf> parts = LeafSplitter.of(leaves.get(at), recentRun, at == leaves.size() - 1, nextId);
         nextId += parts.size() - 1;
-        int added = leaves.divide(at, parts);
-        LeafIndex known = leafIndex.getPlain();
-        if (known != null) {
-            known.divided(leaves, nextId, at, added);
+        leaves.divide(at, parts);
+        for (Leaf part : parts) {
+            for (int run = 0; part.id != kept && run < part.size(); run++) {
+                index(part.name(run), part.length(run), part);
+            }
         }
     }
 

@@ -13,7 +13,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
-import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,39 +199,15 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         return present.compacted(seen, CausalContext.of(stable), CausalContext.empty());
     }
 
-    /** Passes one dot for each maximal run of visible elements. Its number is a hash of the first element and of the one before it. */
     @Override
     protected final void forEachVisibleDot(SequenceStore present, DotConsumer action) {
-        Order order = present.order();
-        Run last = null;
-        for (int at = 0; at < order.leaves(); at++) {
-            Leaf leaf = order.leaf(at);
-            for (int index = 0; index < leaf.size(); index++) {
-                Run run = order.run(at, index);
-                if (!run.removed()) {
-                    boolean goesOn = last != null
-                            && last.last() + 1 == run.first()
-                            && last.origin().equals(run.origin());
-                    if (!goesOn) {
-                        action.accept(run.origin(), link(last, run.first()));
-                    }
-                    last = run;
-                }
-            }
-        }
-        if (last != null) {
-            action.accept(last.origin(), link(last, 0));
-        }
+        Links.forEach(present.order(), action);
     }
 
-    /* without the neighbour, texts that differ only in the order of their runs would have the same fingerprint */
-    private static long link(@Nullable Run last, long next) {
-        long before = last == null
-                ? 0
-                : last.last() * SplitMix.GOLDEN
-                        + last.origin().id()
-                        + last.origin().incarnation();
-        return (before * SplitMix.GOLDEN + next) * SplitMix.GOLDEN;
+    @Override
+    public final void forEachChangedDot(
+            SequenceStore before, SequenceStore after, DotConsumer gone, DotConsumer added) {
+        Links.forEachChanged(before.order(), after.order(), gone, added);
     }
 
     @Override

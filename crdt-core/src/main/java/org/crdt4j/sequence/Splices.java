@@ -4,7 +4,7 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Computes the inserts and removals between two orders of one sequence. Shared leaves at both ends are skipped. */
+/** Computes the inserts and removals between two orders of one sequence, without visiting the leaves that they share. */
 final class Splices {
 
     /* Elements keep their relative order, so one pass is enough. Only an element whose parent was forgotten moves; then the rest counts
@@ -13,148 +13,110 @@ final class Splices {
     /** The replacement of a range by new elements. */
     record Splice(int index, int removed, Object inserted) {}
 
+    /**
+     * A place where two orders differ. At least one common element lies between two such places.
+     *
+     * @param from its index in the earlier order
+     * @param removed the number of its elements there
+     * @param index its index in the later order
+     * @param inserted the number of its elements there
+     */
+    record Range(int from, int removed, int index, int inserted) {}
+
     private final Order before;
     private final Order after;
-    private final Walk old;
-    private final Walk now;
-    private final List<Splice> splices = new ArrayList<>();
-    private int index;
-    private int removed;
-    private int inserted;
+    private final List<Range> ranges = new ArrayList<>();
 
     private Splices(Order before, Order after) {
         this.before = before;
         this.after = after;
-        int first = 0;
-        int least = Math.min(before.leaves(), after.leaves());
-        while (first < least && before.leaf(first) == after.leaf(first)) {
-            index += before.leaf(first).shown();
-            first++;
-        }
-        int last = 0;
-        while (last < least - first
-                && before.leaf(before.leaves() - 1 - last) == after.leaf(after.leaves() - 1 - last)) {
-            last++;
-        }
-        old = new Walk(before, first, before.leaves() - last);
-        now = new Walk(after, first, after.leaves() - last);
     }
 
     static List<Splice> between(Order before, Order after) {
-        return before == after ? List.of() : new Splices(before, after).find();
-    }
-
-    private List<Splice> find() {
-        while (old.isThere() && now.isThere()) {
-            if (old.isAt(now)) {
-                end();
-                int same = Math.min(old.left(), now.left());
-                old.skip(same);
-                now.skip(same);
-                index += same;
-            } else if (!old.isShownIn(after)) {
-                remove(old.alike(after));
-            } else if (!now.isShownIn(before)) {
-                insert(now.alike(before));
-            } else {
-                break;
-            }
+        List<Splice> splices = new ArrayList<>();
+        for (Range range : ranges(before, after)) {
+            splices.add(new Splice(range.index, range.removed, after.units(range.index, range.index + range.inserted)));
         }
-        while (old.isThere()) {
-            remove(old.left());
-        }
-        while (now.isThere()) {
-            insert(now.left());
-        }
-        end();
         return splices;
     }
 
-    private void remove(int count) {
-        old.skip(count);
-        removed += count;
+    static List<Range> ranges(Order before, Order after) {
+        if (before == after) {
+            return List.of();
+        }
+        Splices splices = new Splices(before, after);
+        splices.compareLeaves(before.tree(), after.tree());
+        return splices.ranges;
     }
 
-    private void insert(int count) {
-        now.skip(count);
-        inserted += count;
-    }
-
-    private void end() {
-        if (removed > 0 || inserted > 0) {
-            splices.add(new Splice(index, removed, after.units(index, index + inserted)));
-            index += inserted;
-            removed = 0;
-            inserted = 0;
-        }
-    }
-
-    /** Iterates over the visible elements of a range of leaves. */
-    private static final class Walk {
-
-        private final Order order;
-        private final int end;
-        private int leaf;
-        private int run;
-        private int offset;
-
-        Walk(Order order, int leaf, int end) {
-            this.order = order;
-            this.leaf = leaf;
-            this.end = end;
-            settle();
-        }
-
-        boolean isThere() {
-            return leaf < end;
-        }
-
-        private Run run() {
-            return order.run(leaf, run);
-        }
-
-        int left() {
-            return run().length() - offset;
-        }
-
-        void skip(int count) {
-            offset += count;
-            settle();
-        }
-
-        private void settle() {
-            while (leaf < end && !isAtElement(order.leaf(leaf))) {
-                offset = 0;
-                run++;
-                if (run >= order.leaf(leaf).size()) {
-                    leaf++;
-                    run = 0;
+    private void compareLeaves(Leaves old, Leaves now) {
+        int oldAt = 0;
+        int at = 0;
+        while (oldAt < old.size() || at < now.size()) {
+            int shared = oldAt < old.size() && at < now.size() ? old.sharedFrom(oldAt, now, at) : 0;
+            int oldEnd = oldAt + shared;
+            int end = at + shared;
+            if (shared == 0) {
+                while (oldEnd < old.size() && positionIn(now, old.get(oldEnd)) < 0) {
+                    oldEnd++;
                 }
+                end = oldEnd == old.size() ? now.size() : positionIn(now, old.get(oldEnd));
+                compare(old.shownBefore(oldAt), old.shownBefore(oldEnd), now.shownBefore(at), now.shownBefore(end));
             }
+            oldAt = oldEnd;
+            at = end;
         }
+    }
 
-        private boolean isAtElement(Leaf in) {
-            return run < in.size() && !in.isRemoved(run) && offset < in.length(run);
+    private static int positionIn(Leaves leaves, Leaf leaf) {
+        int position = leaves.positionOf(leaf.id);
+        return position >= 0 && leaves.get(position) == leaf ? position : -1;
+    }
+
+    private void compare(int oldFrom, int oldTo, int from, int to) {
+        if (oldFrom == oldTo || from == to) {
+            add(oldFrom, oldTo - oldFrom, from, to - from);
+            return;
         }
-
-        boolean isAt(Walk other) {
-            return run().first() + offset == other.run().first() + other.offset
-                    && run().origin().equals(other.run().origin());
-        }
-
-        boolean isShownIn(Order other) {
-            Place place = other.find(run().origin(), run().first() + offset);
-            return place != null && !other.run(place).removed();
-        }
-
-        /** Returns how many of the next elements are all removed, or all absent, in another order. */
-        int alike(Order other) {
-            long next = run().first() + offset;
-            Place place = other.find(run().origin(), next);
-            if (place != null) {
-                return Math.min(left(), other.run(place).length() - place.offset());
+        VisibleRuns old = new VisibleRuns(before, oldFrom, oldTo);
+        VisibleRuns now = new VisibleRuns(after, from, to);
+        while (old.isThere() && now.isThere()) {
+            if (old.number() == now.number() && old.origin().equals(now.origin())) {
+                int same = Math.min(old.left(), now.left());
+                old.skip(same);
+                now.skip(same);
+                continue;
             }
-            return (int) (other.endOfGap(run().origin(), next, run().last()) - next) + 1;
+            int removed = hiddenIn(after, old);
+            int inserted = removed > 0 ? 0 : hiddenIn(before, now);
+            if (removed == 0 && inserted == 0) {
+                break;
+            }
+            add(old.index(), removed, now.index(), inserted);
+            old.skip(removed);
+            now.skip(inserted);
+        }
+        add(old.index(), oldTo - old.index(), now.index(), to - now.index());
+    }
+
+    /* returns how many of the next elements of a run are all removed, or all absent, in another order */
+    private static int hiddenIn(Order other, VisibleRuns next) {
+        long first = next.number();
+        Place place = other.find(next.origin(), first);
+        if (place == null) {
+            return (int) (other.endOfGap(next.origin(), first, first + next.left() - 1) - first) + 1;
+        }
+        return other.isRemoved(place) ? Math.min(next.left(), other.run(place).length() - place.offset()) : 0;
+    }
+
+    private void add(int from, int removed, int index, int inserted) {
+        Range last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        if (last != null && last.from + last.removed == from) {
+            ranges.set(
+                    ranges.size() - 1,
+                    new Range(last.from, last.removed + removed, last.index, last.inserted + inserted));
+        } else if (removed > 0 || inserted > 0) {
+            ranges.add(new Range(from, removed, index, inserted));
         }
     }
 }
