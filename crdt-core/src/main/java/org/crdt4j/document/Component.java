@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -210,14 +211,16 @@ final class Component {
                 edits.add(() -> place.increment(amount));
             }
             case SET -> set(place, before, (Set<?>) notNull(after), edits);
-            case LIST, MOVABLE_LIST -> list(place, stored(before), stored(notNull(after)), edits);
+            case LIST, MOVABLE_LIST -> list(root, place, stored(before), stored(notNull(after)), edits);
             case TEXT, RICH_TEXT -> text(place, before == null ? "" : (String) before, (String) notNull(after), edits);
             case FLAG -> edits.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
             case DOCUMENT -> document(root, place.names(), before, notNull(after), edits);
         }
     }
 
-    private void list(Place place, List<Object> before, List<Object> after, List<Runnable> edits) {
+    private void list(Document root, Place place, List<Object> before, List<Object> after, List<Runnable> edits) {
+        Set<Object> known = new HashSet<>(before);
+        after.stream().filter(item -> !known.contains(item)).forEach(root::admit);
         edits.add(
                 kind == Kind.LIST
                         ? () -> place.updateList(list -> list.edit(before, after))

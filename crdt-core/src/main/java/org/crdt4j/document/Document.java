@@ -37,7 +37,7 @@ import org.crdt4j.map.NestingMap;
  * field of a kind that this version does not know is refused with an {@link org.crdt4j.error.IncompatibleTypeException}.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Joining a delta of one field takes O(depth) plus the cost of the
- * field; a change copies once each nested document around the field, and the content of the field. In addition to the metadata of its kind,
+ * field, and so does a change by path. Reading or writing a record takes time for the whole record. In addition to the metadata of its kind,
  * a field has one event number; there are no tombstones, except that a counter keeps its marks until {@link #compact}. Names must not be
  * empty, documents are nested at most {@value #MAX_DEPTH} deep, and values must be immutable. Not thread-safe.
  *
@@ -241,6 +241,11 @@ public final class Document
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T> T cast(Object live) {
         return (T) live;
+    }
+
+    /* refuses a value that could not be sent, before any field is changed */
+    void admit(Object value) {
+        replicaContext().admit(value);
     }
 
     /* returns the kinds of all fields with a name */

@@ -31,7 +31,7 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Returns the document as a record, by the policy of its annotations.
+     * Returns the document as a record, by the policy of its annotations. Takes time for the whole record.
      *
      * @param <R> the record
      * @param type its class; if it is in a named module, that module has to open its package to {@code org.crdt4j.core}
@@ -98,7 +98,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event.
+     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
+     * path} does not.
      *
      * @param <R> the record
      * @param type its class
@@ -111,7 +112,8 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
-     * Reads a record and writes its changes, as one event.
+     * Reads a record and writes its changes, as one event. Reading takes time for the whole record; a change {@linkplain #update(Consumer) by
+     * path} does not.
      *
      * @param <R> the record
      * @param policy maps its components to fields

@@ -81,4 +81,21 @@ class DocumentHandleTest {
         Talk.exchange(eu, us);
         assertEquals(known, us.document("ann").read(Profile.class));
     }
+
+    record Shelf(String title, @MergeAs(Kind.MOVABLE_LIST) List<Object> items) {}
+
+    private record Unregistered(int number) {}
+
+    @Test
+    void listItemOfAnUnknownClass_isRefusedBeforeAnyFieldIsWritten() {
+        ReplicatedDocument shelf = Replica.builder("eu").open().document("shelf");
+        Shelf before = new Shelf("old", List.of("a", "b"));
+        Shelf after = new Shelf("new", List.of("a", new Unregistered(1)));
+        shelf.write(before);
+
+        assertThrows(IllegalArgumentException.class, () -> shelf.update(Shelf.class, it -> after));
+        assertThrows(IllegalArgumentException.class, () -> shelf.write(before, after));
+
+        assertEquals(before, shelf.read(Shelf.class));
+    }
 }
