@@ -18,7 +18,7 @@ public interface Crdt<D extends Delta<D>, C> {
     /**
      * Returns the value that an application sees.
      *
-     * @return the current value, as an immutable copy
+     * @return the current value, which does not change afterwards
      */
     Object value();
 

@@ -21,8 +21,8 @@ import org.crdt4j.crdt.WireFormat;
  * what the update wrote; the removal cancels exactly what its author had seen of the child. A clear removes every key that its author had
  * seen. A key whose child became empty stays until it is removed.
  *
- * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Lookups, removing, and joining a delta of one key take O(1) plus the
- * cost of the child; an update copies the child's store once. There are no tombstones, except those of the children (a counter keeps its
+ * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Lookups, updating, removing, and joining a delta of one key take O(1)
+ * plus the cost of the child. There are no tombstones, except those of the children (a counter keeps its
  * marks until {@link #compact}). Keys need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018; Brown et al., "Riak DT Map", 2014.

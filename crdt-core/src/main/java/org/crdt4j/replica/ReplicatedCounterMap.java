@@ -132,7 +132,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     /**
      * Returns the current counts by key.
      *
-     * @return an immutable copy
+     * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, BigInteger> snapshot() {
         return current();

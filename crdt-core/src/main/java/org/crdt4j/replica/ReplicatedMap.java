@@ -191,7 +191,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Returns the current entries.
      *
-     * @return an immutable copy
+     * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, V> snapshot() {
         return current();

@@ -123,7 +123,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     /**
      * Returns the current values by key.
      *
-     * @return an immutable copy, in which no set is empty
+     * @return an immutable snapshot, taken in O(1), in which no set is empty
      */
     public Map<K, Set<V>> snapshot() {
         return current();
