@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.objects.DottedEntry;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 
@@ -31,6 +32,9 @@ final class Invariants {
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
             entry.hold(crdt -> {
                 crdt.checkInvariants();
+                if (entry instanceof DottedEntry<?, ?, ?> dotted) {
+                    dotted.checkFingerprint();
+                }
                 return crdt;
             });
             entry.clock().vector().forEach((origin, event) -> {

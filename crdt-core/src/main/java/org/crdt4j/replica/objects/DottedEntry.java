@@ -248,8 +248,21 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     public Fingerprint visibleFingerprint(long secret) {
         /* readers may continue: only the counting thread changes the store, and a reader at most freezes it too */
         CountedVersion<S> now = CountedVersion.of(crdt(), name(), secret, counted);
-        counted = (counted != null && !now.store().isEmpty()) || now.isWorthKeeping() ? now : null;
+        boolean isLarge = counted == null ? now.isWorthKeeping() : !now.store().isEmpty();
+        counted = isLarge ? now : null;
         return now.fingerprint();
+    }
+
+    /** Checks that the fingerprint which follows from the changes is that of the whole object. */
+    public void checkFingerprint() {
+        CountedVersion<S> known = counted;
+        if (known != null
+                && !CountedVersion.of(crdt(), name(), known.secret(), known)
+                        .fingerprint()
+                        .equals(CountedVersion.of(crdt(), name(), known.secret(), null)
+                                .fingerprint())) {
+            throw new IllegalStateException("the fingerprint of " + name() + " does not follow from its changes");
+        }
     }
 
     @Override
