@@ -4,6 +4,7 @@ module org.crdt4j.testkit {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
     requires static com.fasterxml.jackson.databind;
+    requires jdk.management;
 
     exports org.crdt4j.testkit;
     exports org.crdt4j.testkit.conformance;
