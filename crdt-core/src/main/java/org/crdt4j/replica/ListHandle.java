@@ -128,11 +128,16 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      * @return a read-only view; iterators, sublists and streams work on a snapshot
      */
     public final List<E> elements() {
-        return new ListView<>(this::get, this::size, this::snapshot);
+        return new ListView<>(this::get, this::size, this::shared);
+    }
+
+    /* a snapshot that copies nothing */
+    private List<E> shared() {
+        return object().ask(EditableList::snapshot);
     }
 
     /**
-     * Returns the current elements.
+     * Returns the current elements. Takes O(size).
      *
      * @return an immutable copy
      */
@@ -143,7 +148,7 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     /** Iterates over a snapshot of the elements. */
     @Override
     public final Iterator<E> iterator() {
-        return snapshot().iterator();
+        return shared().iterator();
     }
 
     /**
@@ -152,7 +157,7 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      * @return the stream
      */
     public final Stream<E> stream() {
-        return snapshot().stream();
+        return shared().stream();
     }
 
     /** Removes all elements that this replica has seen. */

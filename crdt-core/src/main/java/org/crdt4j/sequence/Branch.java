@@ -116,6 +116,12 @@ final class Branch {
         shown[slot] += by;
     }
 
+    /** Records that a child has one more leaf, and more visible elements. */
+    void addLeaf(int slot, int gained) {
+        leaves[slot]++;
+        shown[slot] += gained;
+    }
+
     /** Replaces a child by a copy of it. */
     void replace(int slot, Object copy) {
         children[slot] = copy;

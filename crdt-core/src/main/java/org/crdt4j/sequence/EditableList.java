@@ -3,6 +3,7 @@ package org.crdt4j.sequence;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.crdt4j.crdt.Delta;
 
 /**
@@ -27,6 +28,11 @@ public interface EditableList<E> extends Editable {
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     E get(int index);
+
+    /** {@return the current elements, as an immutable list that later edits do not affect} */
+    default List<E> snapshot() {
+        return IntStream.range(0, size()).mapToObj(this::get).toList();
+    }
 
     /**
      * Inserts an element.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -33,8 +34,10 @@ final class Elements {
     /* the maximal spans, computed on demand; concurrent threads compute equal lists */
     private @Nullable List<Span> longest;
 
-    /* the names of removed elements that have not arrived */
-    private CausalContext removedElsewhere;
+    /* The names of removed elements that have not arrived. While they only grow, as when the deltas of many removals are joined, they
+     * are in `growing`, and the immutable form is made on demand. At least one of both is set. */
+    private @Nullable CausalContext removedElsewhere;
+    private @Nullable MutableCausalContext growing;
 
     Elements(Content content) {
         this(content, List.of(), CausalContext.empty());
@@ -58,13 +61,13 @@ final class Elements {
     }
 
     Elements copy() {
-        Elements copy = new Elements(content, listed, removedElsewhere);
+        Elements copy = new Elements(content, listed, removedElsewhere());
         copy.changed = changed == null ? null : new TreeMap<>(changed);
         return copy;
     }
 
     boolean isEmpty() {
-        return size() == 0 && removedElsewhere.isEmpty();
+        return size() == 0 && !hasRemovedElsewhere();
     }
 
     private int size() {
@@ -110,7 +113,7 @@ final class Elements {
     /** Returns the span of a single insert, or null if there is anything else. */
     @Nullable
     Span only() {
-        return changed == null && listed.size() == 1 && removedElsewhere.isEmpty() ? listed.get(0) : null;
+        return changed == null && listed.size() == 1 && !hasRemovedElsewhere() ? listed.get(0) : null;
     }
 
     /* returns the spans in a form that can be modified */
@@ -129,7 +132,33 @@ final class Elements {
     }
 
     CausalContext removedElsewhere() {
-        return removedElsewhere;
+        CausalContext known = removedElsewhere;
+        return known == null ? freezeRemovedElsewhere() : known;
+    }
+
+    /* several threads may read a finished delta at once */
+    private synchronized CausalContext freezeRemovedElsewhere() {
+        CausalContext names = Objects.requireNonNull(growing).snapshot();
+        removedElsewhere = names;
+        return names;
+    }
+
+    private boolean hasRemovedElsewhere() {
+        return growing != null || !removedElsewhere().isEmpty();
+    }
+
+    /* returns whether any of the names is new */
+    private boolean addRemovedElsewhere(ReplicaId origin, long low, long high) {
+        if (growing == null) {
+            growing = new MutableCausalContext(removedElsewhere());
+        }
+        removedElsewhere = null;
+        return growing.addInterval(origin, low, high);
+    }
+
+    private void setRemovedElsewhere(CausalContext names) {
+        removedElsewhere = names;
+        growing = null;
     }
 
     /** Adds elements that are not present yet. */
@@ -190,17 +219,18 @@ final class Elements {
         for (Span span : others.spans()) {
             isChanged |= add(span, scope.mine());
         }
-        CausalContext removedBefore = removedElsewhere;
+        CausalContext before = isWhole ? removedElsewhere() : CausalContext.empty();
         boolean[] removed = {false};
-        others.removedElsewhere.forEachInterval(
-                (origin, low, high) -> removed[0] |= remove(origin, low, high, scope.mine()));
+        others.removedElsewhere()
+                .forEachInterval(
+                        (origin, low, high) -> removed[0] |= remove(origin, low, high, scope.mine(), !isWhole));
         isChanged |= removed[0];
         if (isWhole) {
             DotCover seen = scope.mine().or(scope.theirs());
-            removedElsewhere = without(removedElsewhere, seen);
-            isChanged |= raiseOrphans(seen);
+            setRemovedElsewhere(without(removedElsewhere(), seen));
+            isChanged |= raiseOrphans(seen) || !before.equals(removedElsewhere());
         }
-        return isChanged || !removedBefore.equals(removedElsewhere);
+        return isChanged;
     }
 
     private boolean add(Span span, DotCover seen) {
@@ -227,21 +257,23 @@ final class Elements {
     }
 
     private void insert(Span span) {
-        if (removedElsewhere.isEmpty()) {
+        DotCover names = growing == null ? removedElsewhere() : growing;
+        if (isUnknown(span.origin(), span.first(), span.last(), names)) {
             put(span);
             return;
         }
         for (long low = span.first(); low <= span.last(); ) {
-            long high = removedElsewhere.alikeUntil(span.origin(), low, span.last());
+            long high = names.alikeUntil(span.origin(), low, span.last());
             Span part = span.part(low, high, content);
-            put(removedElsewhere.covers(span.origin(), low) ? part.asRemoved() : part);
+            put(names.covers(span.origin(), low) ? part.asRemoved() : part);
             low = high + 1;
         }
-        removedElsewhere = removedElsewhere.minus(CausalContext.ofInterval(span.origin(), span.first(), span.last()));
+        setRemovedElsewhere(removedElsewhere().minus(span.context()));
     }
 
-    /* Marks elements as removed, including those that have not arrived, but not forgotten ones. Returns whether any was visible. */
-    private boolean remove(ReplicaId origin, long first, long last, DotCover seen) {
+    /* Marks elements as removed, including those that have not arrived, but not forgotten ones. Returns whether any was visible, or
+     * if `countsAbsent`, newly noted as removed. */
+    private boolean remove(ReplicaId origin, long first, long last, DotCover seen, boolean countsAbsent) {
         boolean removed = false;
         for (long low = first; low <= last; ) {
             Span mine = find(origin, low);
@@ -255,7 +287,7 @@ final class Elements {
             } else {
                 high = seen.alikeUntil(origin, low, gapUntil(origin, low, last));
                 if (!seen.covers(origin, low)) {
-                    removedElsewhere = removedElsewhere.join(CausalContext.ofInterval(origin, low, high));
+                    removed |= addRemovedElsewhere(origin, low, high) && countsAbsent;
                 }
             }
             if (high == Long.MAX_VALUE) {
@@ -340,7 +372,7 @@ final class Elements {
     /** Returns whether a replica has seen neither any of these elements nor any of their parents. */
     boolean isUnknownTo(DotCover seen) {
         boolean[] isUnknown = {true};
-        removedElsewhere.forEachInterval((origin, low, high) -> isUnknown[0] &= isUnknown(origin, low, high, seen));
+        removedElsewhere().forEachInterval((origin, low, high) -> isUnknown[0] &= isUnknown(origin, low, high, seen));
         for (Span span : spans()) {
             if (!isUnknown[0]) {
                 return false;
@@ -369,7 +401,7 @@ final class Elements {
     /** Returns the elements that a peer has not seen, and all removals. */
     Elements since(DotCover seen) {
         List<Span> unseen = new ArrayList<>();
-        MutableCausalContext removed = new MutableCausalContext(removedElsewhere);
+        MutableCausalContext removed = new MutableCausalContext(removedElsewhere());
         for (Span span : spans()) {
             for (long low = span.first(); low <= span.last(); ) {
                 long high = seen.alikeUntil(span.origin(), low, span.last());
@@ -396,6 +428,6 @@ final class Elements {
                 low = high + 1;
             }
         }
-        return new Elements(content, part, removedElsewhere);
+        return new Elements(content, part, removedElsewhere());
     }
 }

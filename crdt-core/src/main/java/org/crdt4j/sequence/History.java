@@ -105,12 +105,14 @@ public final class History {
         while (!steps.isEmpty()) {
             Step step = steps.removeLast();
             Step reverse = new Step();
-            for (int index = step.size() - 1; index >= 0; index--) {
-                Names.Renaming renaming = live.revert(step.get(index), reverse);
-                if (renaming != null) {
-                    Stream.of(done, undone, List.of(step, reverse))
+            Names.Renaming renamed = new Names.Renaming();
+            try {
+                step.revert(live, reverse, renamed);
+            } finally {
+                if (!renamed.isEmpty()) {
+                    Stream.of(done, undone, List.of(reverse))
                             .flatMap(some -> some.stream())
-                            .forEach(other -> other.rename(renaming));
+                            .forEach(other -> other.rename(renamed));
                 }
             }
             if (!reverse.isEmpty()) {

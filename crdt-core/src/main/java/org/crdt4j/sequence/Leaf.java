@@ -162,6 +162,11 @@ final class Leaf {
         return characters[unit < gap ? unit : unit + characters.length - shown];
     }
 
+    Object valueAt(int unit) {
+        Object[] values = (Object[]) units;
+        return values[unit < gap ? unit : unit + values.length - shown];
+    }
+
     void copyUnits(int from, int to, Object target, int at) {
         int before = Math.max(0, Math.min(to, gap) - from);
         int hole = Content.length(units) - shown;

@@ -16,17 +16,31 @@ final class Leaves {
      * that was found last. That is only a hint, which readers of a snapshot may overwrite at any time. */
 
     /**
-     * The location of a leaf.
+     * The location of a node, with those of its ancestors.
      *
+     * @param node the leaf or branch
      * @param parent its parent
      * @param slot its slot in the parent
-     * @param leaf its position
+     * @param leaf the position of its first leaf
      * @param before the number of visible elements before it
+     * @param above the location of the parent, null for the root
      */
-    record Finger(Branch parent, int slot, int leaf, int before) {}
+    record Finger(
+            Object node,
+            Branch parent,
+            int slot,
+            int leaf,
+            int before,
+            @Nullable Finger above) {
 
-    /** One level of the path from a leaf up to the root. */
-    private record Path(Branch branch, int slot, @Nullable Path above) {}
+        Finger(Branch parent, int slot, int leaf, int before, @Nullable Finger above) {
+            this(parent.child(slot), parent, slot, leaf, before, above);
+        }
+
+        Leaf get() {
+            return (Leaf) node;
+        }
+    }
 
     private static final int FIRST_BRANCH = LongTree.NONE - 1;
     private static final Branch NO_LEAVES = new Branch(new Owner(), FIRST_BRANCH, 0);
@@ -39,10 +53,8 @@ final class Leaves {
     private int length;
     private transient @Nullable Finger finger;
 
-    /* the leaf that was made editable last, its position, and its path */
-    private @Nullable Leaf open;
-    private int openAt = -1;
-    private @Nullable Path path;
+    /* the leaf that was made editable last */
+    private @Nullable Finger opened;
 
     Leaves(Content content) {
         width = content.mostRuns;
@@ -69,43 +81,42 @@ final class Leaves {
     }
 
     Leaf get(int at) {
-        Leaf edited = open;
-        return at == openAt && edited != null ? edited : search(at);
+        Finger near = finger;
+        return near != null && near.leaf == at ? near.get() : search(at, near);
     }
 
-    private Leaf search(int at) {
-        Finger near = finger;
+    private Leaf search(int at, @Nullable Finger near) {
         if (near != null) {
             int slot = near.slot + at - near.leaf;
             if (slot >= 0 && slot < near.parent.size()) {
                 return near.parent.leaf(slot);
             }
         }
-        Finger found = pointAt(at);
-        return found.parent.leaf(found.slot);
+        return pointAt(at).get();
     }
 
     /** Returns the number of visible elements before a leaf, or before the end. */
     int shownBefore(int leaf) {
-        Finger near = finger;
-        return leaf == size ? length : near != null && near.leaf == leaf ? near.before : pointAt(leaf).before;
+        return leaf == size ? length : pointAt(leaf).before;
     }
 
     private Finger pointAt(int at) {
-        Branch branch = root;
-        int left = at;
-        int before = 0;
-        while (branch.height > 0) {
-            int slot = 0;
-            for (; left >= branch.leaves(slot); slot++) {
-                left -= branch.leaves(slot);
-                before += branch.shown(slot);
-            }
-            branch = branch.branch(slot);
+        Finger found = finger;
+        if (found == null || found.leaf != at) {
+            found = null;
+            do {
+                Branch branch = found == null ? root : found.parent.branch(found.slot);
+                found = below(found, branch, branch.slotAt(found == null ? at : at - found.leaf));
+            } while (found.parent.height > 0);
+            finger = found;
         }
-        Finger found = new Finger(branch, left, at, before + branch.shownBefore(left));
-        finger = found;
         return found;
+    }
+
+    private static Finger below(@Nullable Finger above, Branch parent, int slot) {
+        int leaf = above == null ? 0 : above.leaf;
+        int before = above == null ? 0 : above.before;
+        return new Finger(parent, slot, leaf + parent.leavesBefore(slot), before + parent.shownBefore(slot), above);
     }
 
     /** Returns the leaf of the visible element at an index. */
@@ -117,17 +128,18 @@ final class Leaves {
     }
 
     private Finger pointAtIndex(int index) {
+        Finger found = null;
         Branch branch = root;
-        int left = index;
+        int before = 0;
         int leaf = 0;
         while (true) {
             int slot = 0;
-            for (; left >= branch.shown(slot); slot++) {
-                left -= branch.shown(slot);
-                leaf += branch.leaves(slot);
+            for (int end = before + branch.shown(0); index >= end; end += branch.shown(++slot)) {
+                before = end;
             }
+            leaf += branch.leavesBefore(slot);
+            found = new Finger(branch, slot, leaf, before, found);
             if (branch.height == 0) {
-                Finger found = new Finger(branch, slot, leaf, index - left);
                 finger = found;
                 return found;
             }
@@ -137,25 +149,25 @@ final class Leaves {
 
     /** Returns the position of the leaf with an id, or -1 if there is none. */
     int positionOf(int id) {
-        Path found = id < 0 ? null : pathTo(id, 0);
-        int position = found == null ? -1 : 0;
-        for (; found != null; found = found.above) {
-            position += found.branch.leavesBefore(found.slot);
+        Finger found = id < 0 ? null : locate(id, 0);
+        if (found == null) {
+            return -1;
         }
-        return position;
+        finger = found;
+        return found.leaf;
     }
 
-    private @Nullable Path pathTo(int id, int heightOfParent) {
-        Path above = null;
+    private @Nullable Finger locate(int id, int heightOfParent) {
+        Finger above = null;
         if (heightOfParent < root.height) {
-            above = pathTo(parents.floor(id), heightOfParent + 1);
+            above = locate(parents.floor(id), heightOfParent + 1);
             if (above == null) {
                 return null;
             }
         }
-        Branch parent = above == null ? root : above.branch.branch(above.slot);
+        Branch parent = above == null ? root : above.parent.branch(above.slot);
         int slot = parent.slotOf(id);
-        return slot < 0 ? null : new Path(parent, slot, above);
+        return slot < 0 ? null : below(above, parent, slot);
     }
 
     /**
@@ -193,106 +205,90 @@ final class Leaves {
 
     /** Returns the leaf at a position, after copying it and its ancestors where they are not the editor's. */
     Leaf editable(int at, Owner editor) {
-        Leaf edited = open;
-        return at == openAt && edited != null && edited.key == editor ? edited : open(at, editor);
+        Finger edited = opened;
+        return edited != null && edited.leaf == at && edited.get().key == editor ? edited.get() : open(at, editor);
     }
 
     private Leaf open(int at, Owner editor) {
-        Path found = editablePath(at, editor);
-        Leaf leaf = found.branch.leaf(found.slot);
-        if (leaf.key != editor) {
-            leaf = leaf.copy(editor);
-            found.branch.replace(found.slot, leaf);
+        Finger found = pointAt(at);
+        if (found.get().key != editor) {
+            found = replace(found, found.get().copy(editor), editor);
+            finger = found;
         }
-        open = leaf;
-        openAt = at;
-        path = found;
-        return leaf;
+        opened = found;
+        return found.get();
     }
 
-    private Path editablePath(int at, Owner editor) {
-        if (root.key != editor) {
-            root = root.editable(editor);
+    /* Replaces a node by the editor's, and returns its new location. If a node is the editor's, so are its ancestors. */
+    private Finger replace(Finger place, Object node, Owner editor) {
+        Branch parent = place.parent.editable(editor);
+        Finger above = place.above;
+        if (above == null) {
+            root = parent;
+        } else if (parent != place.parent) {
+            above = replace(above, parent, editor);
         }
-        Branch branch = root;
-        Path above = null;
-        int left = at;
-        while (branch.height > 0) {
-            int slot = 0;
-            for (; left >= branch.leaves(slot); slot++) {
-                left -= branch.leaves(slot);
-            }
-            if (branch.branch(slot).key != editor) {
-                branch.replace(slot, branch.branch(slot).editable(editor));
-            }
-            above = new Path(branch, slot, above);
-            branch = branch.branch(slot);
-        }
-        Finger near = finger;
-        if (near != null && near.parent != branch) {
-            finger = null; // it may point to the branch that was just copied
-        }
-        return new Path(branch, left, above);
+        parent.replace(place.slot, node);
+        return new Finger(parent, place.slot, place.leaf, place.before, above);
     }
 
     /** Records a change in the number of visible elements of the leaf that was made {@link #editable} last. */
     void grow(int by) {
-        for (Path level = path; level != null; level = level.above) {
-            level.branch.grow(level.slot, by);
+        Finger edited = opened;
+        for (Finger level = edited; level != null; level = level.above) {
+            level.parent.grow(level.slot, by);
         }
         length += by;
-        Finger near = finger;
-        if (near != null && near.leaf > openAt) {
-            finger = null;
+        if (finger != edited) {
+            finger = edited; // another one may count the elements of this leaf
         }
     }
 
-    /** Adds a leaf at the end. */
+    /** Adds a leaf at the end of a new tree, all of whose leaves have one key. */
     void add(Leaf leaf) {
         length = Math.addExact(length, leaf.shown());
         if (size == 0) {
             root = root.editable(leaf.key);
             root.insert(size++, leaf);
         } else {
-            insertAfter(editablePath(size - 1, leaf.key), leaf);
+            insertAfter(pointAt(size - 1), leaf, leaf.shown());
         }
     }
 
-    /** Replaces a leaf by several with the same elements, one of which has its id. */
+    /** Replaces an editable leaf by several with the same elements, one of which has its id. */
     void divide(int at, List<Leaf> parts) {
-        Owner editor = parts.get(0).key;
-        Path first = editablePath(at, editor);
-        first.branch.set(first.slot, parts.get(0));
-        adopt(first.branch, first.slot);
-        recount(first);
+        Leaf first = parts.get(0);
+        Finger place = pointAt(at);
+        int lost = place.parent.shown(place.slot) - first.shown();
+        place.parent.set(place.slot, first);
+        adopt(place.parent, place.slot);
+        opened = null;
+        finger = new Finger(place.parent, place.slot, at, place.before, place.above);
         for (int part = 1; part < parts.size(); part++) {
-            insertAfter(editablePath(at + part - 1, editor), parts.get(part));
+            insertAfter(pointAt(at + part - 1), parts.get(part), parts.get(part).shown() - lost);
+            lost = 0;
         }
     }
 
-    private void insertAfter(Path previous, Leaf leaf) {
-        previous.branch.insert(previous.slot + 1, leaf);
-        adopt(previous.branch, previous.slot + 1);
-        size++;
-        recount(previous);
-    }
-
-    /* Updates the counts along a path whose lowest branch has changed, and splits the branches that are too wide. */
-    private void recount(Path changed) {
-        open = null;
-        openAt = -1;
-        path = null;
+    /* Inserts a leaf, by which the ancestors gain a number of visible elements, and splits the branches that become too wide. */
+    private void insertAfter(Finger previous, Leaf leaf, int gained) {
+        opened = null;
         finger = null;
-        Branch branch = changed.branch;
-        for (Path above = changed.above; above != null; above = above.above) {
-            Branch rest = branch.size() > width ? branch.split(nextBranch--) : null;
-            above.branch.set(above.slot, branch);
-            if (rest != null) {
-                above.branch.insert(above.slot + 1, rest);
-                adopt(above.branch, above.slot + 1);
+        size++;
+        Branch branch = previous.parent;
+        branch.insert(previous.slot + 1, leaf);
+        adopt(branch, previous.slot + 1);
+        for (Finger above = previous.above; above != null; above = above.above) {
+            if (branch.size() > width) {
+                Branch rest = branch.split(nextBranch--);
+                above.parent.set(above.slot, branch);
+                above.parent.insert(above.slot + 1, rest);
+                adopt(above.parent, above.slot + 1);
                 adoptAll(rest);
+            } else {
+                above.parent.addLeaf(above.slot, gained);
             }
-            branch = above.branch;
+            branch = above.parent;
         }
         if (branch.size() > width) {
             Branch rest = branch.split(nextBranch--);
@@ -320,7 +316,7 @@ final class Leaves {
     void copyUnits(int from, int to, Object target) {
         for (int index = from; index < to; ) {
             Finger found = find(index);
-            Leaf leaf = found.parent.leaf(found.slot);
+            Leaf leaf = found.get();
             int skipped = index - found.before;
             int count = Math.min(leaf.shown() - skipped, to - index);
             leaf.copyUnits(skipped, skipped + count, target, index - from);

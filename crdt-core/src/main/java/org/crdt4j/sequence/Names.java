@@ -3,6 +3,8 @@ package org.crdt4j.sequence;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,10 @@ record Names(List<Range> ranges) {
 
         long last() {
             return first + length - 1;
+        }
+
+        private Range upTo(long high) {
+            return high >= last() ? this : new Range(origin, first, (int) (high - first) + 1);
         }
     }
 
@@ -64,59 +70,84 @@ record Names(List<Range> ranges) {
         return new Dot(range.origin, range.last());
     }
 
-    /**
-     * The new names of elements that were inserted again.
-     *
-     * @param old the old names
-     * @param origin the replica that inserted them
-     * @param first the number of the first; the others follow it
-     */
-    record Renaming(Names old, ReplicaId origin, long first) {
+    /** The new names of elements that were inserted again, possibly several times. */
+    static final class Renaming {
+
+        /** Consecutive names that were replaced by those from {@code first} on. */
+        private record Move(Range old, Dot first, int turn) {}
+
+        /* By the first old name. A name follows only moves of ascending turns, since numbers are reused after a rollback, which could
+         * form a cycle. */
+        private final TreeMap<Dot, Move> moves = new TreeMap<>();
+        private int turns;
+
+        /** Creates a renaming that changes nothing. */
+        Renaming() {}
+
+        /** Creates a renaming that gives elements consecutive names, from {@code first} on. */
+        Renaming(Names old, Dot first) {
+            long next = first.counter();
+            for (Range range : old.ranges) {
+                moves.put(new Dot(range.origin, range.first), new Move(range, new Dot(first.replica(), next), 0));
+                next += range.length;
+            }
+            turns = 1;
+        }
+
+        /** Adds a renaming that applies after this one. */
+        void add(Renaming later) {
+            later.moves.forEach((name, move) -> moves.put(name, new Move(move.old, move.first, turns + move.turn)));
+            turns += later.turns;
+        }
+
+        boolean isEmpty() {
+            return moves.isEmpty();
+        }
+
+        /** Returns the old names, ascending. */
+        Names old() {
+            return new Names(moves.values().stream().map(Move::old).toList());
+        }
 
         @Nullable
         Dot of(@Nullable Dot dot) {
             if (dot == null) {
                 return null;
             }
-            long next = first;
-            for (Range range : old.ranges) {
-                if (dot.counter() >= range.first
-                        && dot.counter() <= range.last()
-                        && range.origin.equals(dot.replica())) {
-                    return new Dot(origin, next + dot.counter() - range.first);
-                }
-                next += range.length;
-            }
-            return dot;
+            Range renamed = prefixOf(new Range(dot.replica(), dot.counter(), 1));
+            return new Dot(renamed.origin, renamed.first);
         }
 
         Names of(Names names) {
             List<Range> renamed = new ArrayList<>();
             for (Range range : names.ranges) {
-                for (long low = range.first; low <= range.last(); ) {
-                    Range part = of(range.origin, low, range.last());
+                for (int done = 0; done < range.length; ) {
+                    Range part = prefixOf(new Range(range.origin, range.first + done, range.length - done));
                     append(renamed, part);
-                    low += part.length;
+                    done += part.length;
                 }
             }
             return new Names(renamed);
         }
 
-        /* returns the new names of the longest prefix of a range that stays consecutive */
-        private Range of(ReplicaId replica, long low, long high) {
-            long next = first;
-            long end = high;
-            for (Range range : old.ranges) {
-                if (range.origin.equals(replica) && range.last() >= low && range.first <= high) {
-                    if (range.first <= low) {
-                        int length = (int) (Math.min(high, range.last()) - low) + 1;
-                        return new Range(origin, next + low - range.first, length);
-                    }
-                    end = Math.min(end, range.first - 1);
+        /* returns the new names of a prefix of a range that stays consecutive */
+        private Range prefixOf(Range range) {
+            Range now = range;
+            for (int turn = 0; ; ) {
+                Dot name = new Dot(now.origin, now.first);
+                Map.Entry<Dot, Move> floor = moves.floorEntry(name);
+                Move move = floor == null ? null : floor.getValue();
+                if (move == null || !move.old.origin.equals(now.origin) || move.old.last() < now.first) {
+                    Dot next = moves.higherKey(name);
+                    return next == null || !next.replica().equals(now.origin) ? now : now.upTo(next.counter() - 1);
                 }
-                next += range.length;
+                now = now.upTo(move.old.last());
+                if (move.turn < turn) {
+                    return now;
+                }
+                now = new Range(move.first.replica(), move.first.counter() + now.first - move.old.first, now.length);
+                turn = move.turn + 1;
             }
-            return new Range(replica, low, (int) (end - low) + 1);
         }
     }
 }

@@ -32,6 +32,9 @@ final class Order {
 
     private final LastEdit last;
 
+    /** What a rich text has derived from this order. Copies inherit it, since an order only gains elements and never rearranges them. */
+    transient volatile @Nullable Object derived;
+
     Order(Content content) {
         this(content, new Owner(), new Leaves(content));
     }
@@ -53,6 +56,7 @@ final class Order {
         recent = other.recent;
         recentRun = other.recentRun;
         last = other.last.copy();
+        derived = other.derived;
         /* built for the original, or each short-lived copy would build its own */
         names = other.isShort() ? null : other.names();
         other.key = new Owner();
@@ -126,7 +130,7 @@ final class Order {
     /** Returns the place of the visible element at an index. */
     Place at(int index) {
         Leaves.Finger found = leaves.find(index);
-        Leaf leaf = leaves.get(found.leaf());
+        Leaf leaf = found.get();
         int unit = index - found.before();
         long run = leaf.runAt(unit);
         recent = found.leaf();
@@ -149,7 +153,13 @@ final class Order {
     /** Returns the visible character at an index. */
     char charAt(int index) {
         Leaves.Finger found = leaves.find(index);
-        return leaves.get(found.leaf()).charAt(index - found.before());
+        return found.get().charAt(index - found.before());
+    }
+
+    /** Returns the visible value of a list at an index. */
+    Object valueAt(int index) {
+        Leaves.Finger found = leaves.find(index);
+        return found.get().valueAt(index - found.before());
     }
 
     /** Returns the place of an element, or null if it is absent. Safe for any thread. */
@@ -469,7 +479,7 @@ final class Order {
             }
         }
         Leaves.Finger found = leaves.find(index);
-        Leaf leaf = leaves.get(found.leaf());
+        Leaf leaf = found.get();
         int unit = index - found.before();
         long place = leaf.runAt(unit);
         int run = (int) (place >>> Integer.SIZE);
@@ -504,7 +514,7 @@ final class Order {
         nextId += parts.size() - 1;
         leaves.divide(at, parts);
         for (Leaf part : parts) {
-            for (int run = 0; part.id != kept && run < part.size(); run++) {
+            for (int run = 0; names != null && part.id != kept && run < part.size(); run++) {
                 index(part.name(run), part.length(run), part);
             }
         }

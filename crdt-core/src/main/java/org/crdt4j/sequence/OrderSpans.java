@@ -4,6 +4,8 @@ package org.crdt4j.sequence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.ReplicaId;
 
 /** Lists the elements of an order by their names. */
 final class OrderSpans {
@@ -12,6 +14,11 @@ final class OrderSpans {
 
     /** Returns the elements of an order together with some that are not placed. */
     static Elements of(Order order, Elements others) {
+        return of(order, others, DotCover.NONE);
+    }
+
+    /** Does the same, but omits the visible runs that a peer has seen entirely. */
+    static Elements of(Order order, Elements others, DotCover seen) {
         List<Span> spans = new ArrayList<>(others.spans());
         Authors authors = order.authors();
         for (int at = 0; at < order.leaves(); at++) {
@@ -20,12 +27,15 @@ final class OrderSpans {
             for (int run = 0; run < leaf.size(); run++) {
                 Object units = null;
                 int length = leaf.length(run);
-                if (!leaf.isRemoved(run)) {
-                    units = order.content.make(length);
-                    leaf.copyUnits(shown, shown + length, units, 0);
-                    shown += length;
-                }
                 long name = leaf.name(run);
+                if (!leaf.isRemoved(run)) {
+                    shown += length;
+                    if (isSeen(authors.origin(name), Authors.numberOf(name), length, seen)) {
+                        continue;
+                    }
+                    units = order.content.make(length);
+                    leaf.copyUnits(shown - length, shown, units, 0);
+                }
                 boolean isLeft = leaf.leftOf(run) != Authors.START;
                 long parent = isLeft ? leaf.leftOf(run) : leaf.under(run);
                 spans.add(new Span(
@@ -40,5 +50,10 @@ final class OrderSpans {
         Span[] sorted = spans.toArray(new Span[0]);
         Arrays.sort(sorted);
         return new Elements(order.content, Arrays.asList(sorted), others.removedElsewhere());
+    }
+
+    private static boolean isSeen(ReplicaId origin, long first, int length, DotCover seen) {
+        long last = first + length - 1;
+        return seen.covers(origin, first) && seen.alikeUntil(origin, first, last) == last;
     }
 }

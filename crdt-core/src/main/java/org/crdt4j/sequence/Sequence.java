@@ -3,6 +3,7 @@ package org.crdt4j.sequence;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.crdt.Causal;
@@ -63,9 +64,15 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public E get(int index) {
-        Objects.checkIndex(index, size());
-        return Sequence.<E>elements(order().units(index, index + 1)).get(0);
+        return (E) order().valueAt(Objects.checkIndex(index, size()));
+    }
+
+    /** Returns the current elements in O(1). The result shares them with this list, and finds one in O(log size). */
+    @Override
+    public List<E> snapshot() {
+        return Collections.unmodifiableList(new Snapshot<>(frozenStore().order()));
     }
 
     /** Returns the current elements. Takes O(size). */

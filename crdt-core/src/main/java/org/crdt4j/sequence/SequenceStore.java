@@ -309,9 +309,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return span != null && integrator().insert(span, seen);
     }
 
+    /** Returns the elements that a peer has not seen, and the names of all removed ones: a store does not record who has seen a removal. */
     @Override
     public SequenceStore since(DotCover seen) {
-        return of(all().since(seen), content, false);
+        Elements candidates = body.order == null ? elements() : OrderSpans.of(body.order, elements(), seen);
+        return of(candidates.since(seen), content, false);
     }
 
     @Override

@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** The changes that are undone together. */
 final class Step {
 
-    /* Undoing a removal inserts new elements. All steps must then refer to these: see rename. */
+    /* Undoing a removal inserts new elements. All steps must then refer to these. Renamings are deferred until the step is used or
+     * they outnumber its changes, so that a small undo does not pay for a large step beside it. */
 
     private final List<Change> changes = new ArrayList<>(1);
+    private Names.@Nullable Renaming deferred;
+    private int renamings;
 
     /** A recorded change. The object that made it knows how to revert it. */
     interface Change {
@@ -54,12 +57,36 @@ final class Step {
         return changes.isEmpty();
     }
 
-    Change get(int index) {
-        return changes.get(index);
+    /** Records new names in a complete step. */
+    void rename(Names.Renaming renaming) {
+        if (deferred == null) {
+            deferred = new Names.Renaming();
+        }
+        deferred.add(renaming);
+        if (++renamings >= changes.size()) {
+            settle();
+        }
     }
 
-    void rename(Names.Renaming renaming) {
-        changes.replaceAll(change -> change.renamed(renaming));
+    private void settle() {
+        Names.Renaming renaming = deferred;
+        if (renaming != null) {
+            changes.replaceAll(change -> change.renamed(renaming));
+            deferred = null;
+            renamings = 0;
+        }
+    }
+
+    /** Reverts the changes, the last one first. That is recorded in {@code reverse}, and the new names in {@code renamed}. */
+    void revert(EditableCrdt<?, ?> live, Step reverse, Names.Renaming renamed) {
+        settle();
+        for (int index = changes.size() - 1; index >= 0; index--) {
+            Change change = changes.get(index);
+            Names.Renaming renaming = live.revert(renamed.isEmpty() ? change : change.renamed(renamed), reverse);
+            if (renaming != null) {
+                renamed.add(renaming);
+            }
+        }
     }
 
     /** Records elements that were just inserted. */
@@ -82,6 +109,7 @@ final class Step {
         if (!isSingleEdit() || !next.isSingleEdit()) {
             return false;
         }
+        settle();
         Change mine = changes.get(size() - 1);
         Change theirs = next.changes.get(next.size() - 1);
         Change both = null;
@@ -176,8 +204,7 @@ final class Step {
             }
             sequence.insertUnits(sequence.indexOf(place), units);
             Names inserted = ((Inserted) reverse.changes.get(reverse.changes.size() - 1)).names;
-            return new Names.Renaming(
-                    names, inserted.first().replica(), inserted.first().counter());
+            return new Names.Renaming(names, inserted.first());
         }
 
         @Override
