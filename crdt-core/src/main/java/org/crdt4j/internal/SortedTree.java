@@ -56,6 +56,13 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
         return new SortedTree<>(order, NO_ENTRIES);
     }
 
+    /** {@return an empty tree whose order only the caller knows} Its entries can be read and written only by rank. */
+    public static <K, V> SortedTree<K, V> byRankOnly() {
+        return empty((one, other) -> {
+            throw new UnsupportedOperationException("this tree cannot compare " + one + " with " + other);
+        });
+    }
+
     /**
      * {@return a tree with one entry for each element of a list} Takes O(n).
      *
@@ -160,33 +167,50 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
 
     /** {@return a tree in which a key has the given value} It is this tree if the key has that very instance already. */
     public SortedTree<K, V> with(K key, V value) {
-        return withRoot(changed(root, Objects.requireNonNull(key), Objects.requireNonNull(value)));
+        int index = indexOf(key);
+        return index < 0 ? withEntryAt(-1 - index, key, value) : withValueAt(index, value);
     }
 
     /** {@return a tree without a key} It is this tree if the key is absent. */
     public SortedTree<K, V> without(K key) {
-        return withRoot(changed(root, key, null));
+        int index = indexOf(key);
+        return index < 0 ? this : withoutEntryAt(index);
+    }
+
+    /** {@return a tree with a new entry at a rank} The caller guarantees that the key belongs there. */
+    public SortedTree<K, V> withEntryAt(int rank, K key, V value) {
+        Objects.checkIndex(rank, root.size + 1);
+        return withRoot(changed(root, rank, Objects.requireNonNull(key), Objects.requireNonNull(value)));
+    }
+
+    /** {@return a tree with another value at a rank} */
+    public SortedTree<K, V> withValueAt(int rank, V value) {
+        return withRoot(changed(root, Objects.checkIndex(rank, root.size), null, Objects.requireNonNull(value)));
+    }
+
+    /** {@return a tree without the entry at a rank} */
+    public SortedTree<K, V> withoutEntryAt(int rank) {
+        return withRoot(changed(root, Objects.checkIndex(rank, root.size), null, null));
     }
 
     private SortedTree<K, V> withRoot(Node changed) {
         return changed == root ? this : new SortedTree<>(order, changed.asRoot());
     }
 
-    /* the result may be too wide or too narrow, which its parent repairs */
-    private Node changed(Node node, K key, @Nullable V value) {
+    /* Inserts a key with a value, sets a value alone, or removes. The result may be too wide or too narrow, which its parent repairs. */
+    private static Node changed(Node node, int rank, @Nullable Object key, @Nullable Object value) {
         if (node.height > 0) {
-            int index = childFor(node, key);
-            Node child = changed(node.child(index), key, value);
+            int index = node.childAt(Math.min(rank, node.size - 1));
+            Node child = changed(node.child(index), rank - node.start(index), key, value);
             return child == node.child(index) ? node : node.withChild(index, child);
         }
-        int index = search(node, key);
         if (value == null) {
-            return index < 0 ? node : new Node(removed(node.keys, index), removed(node.slots, index), 0);
+            return new Node(removed(node.keys, rank), removed(node.slots, rank), 0);
         }
-        if (index < 0) {
-            return new Node(inserted(node.keys, -1 - index, key), inserted(node.slots, -1 - index, value), 0);
+        if (key != null) {
+            return new Node(inserted(node.keys, rank, key), inserted(node.slots, rank, value), 0);
         }
-        return node.slots[index] == value ? node : new Node(node.keys, replaced(node.slots, index, value), 0);
+        return node.slots[rank] == value ? node : new Node(node.keys, replaced(node.slots, rank, value), 0);
     }
 
     private int childFor(Node node, K key) {

@@ -50,7 +50,7 @@ final class ItemEdit<E> {
         for (int index = 0; index < origins.length; index++) {
             int item = origins[index];
             if (item != ABSENT) {
-                String key = list.items().get(index).key();
+                String key = list.items().key(index);
                 boolean isSameValue = now.get(index).equals(before.get(item));
                 keys[item] = isSameValue || list.wasChanged(key) ? key : null;
                 movedSince.set(item, isSameValue && touched.get(item));
@@ -132,7 +132,7 @@ final class ItemEdit<E> {
                 return last; // it has been removed since
             }
             list.add(place, value);
-            return list.items().get(place).key();
+            return list.items().key(place);
         }
         if (isNewValue) {
             list.set(index, value);

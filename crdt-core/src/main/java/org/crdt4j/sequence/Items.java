@@ -1,153 +1,199 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.crdt.ListChange;
+import org.crdt4j.internal.SortedTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items of a {@link MovableList} in their order.
+ * The items of a {@link MovableList} in their order. Immutable; versions share most of their nodes.
  *
  * @param <E> the values
  */
 final class Items<E> {
 
-    /** An item with its key, position and value, ordered by position. */
-    record Entry<E>(String key, Position place, E value) implements Comparable<Entry<E>> {
+    /** Where an item is. */
+    private record Slot(Position place, String key) implements Comparable<Slot> {
+
+        static Slot of(String key, Item<?> item) {
+            return new Slot(Objects.requireNonNull(item.place().value()), key);
+        }
 
         /* two items have the same position only if a faulty replica has sent them */
         @Override
-        public int compareTo(Entry<E> other) {
+        public int compareTo(Slot other) {
             int byPlace = place.compareTo(other.place);
             return byPlace != 0 ? byPlace : key.compareTo(other.key);
         }
     }
 
-    private final List<Entry<E>> entries;
+    private final SortedTree<Slot, E> tree;
 
-    private Items(List<Entry<E>> entries) {
-        this.entries = entries;
+    /* A version that is read often gets an array of its values, at a cost that those reads have exceeded. Any thread may count. */
+    private transient int reads;
+    private transient volatile @Nullable List<E> flat;
+
+    private Items(SortedTree<Slot, E> tree) {
+        this.tree = tree;
     }
 
+    /** Returns the items of a store, from those of another version of it if they are known. */
     static <E> Items<E> of(DotMap<String, DotFun<Item<E>>> store) {
-        List<Entry<E>> entries = new ArrayList<>(store.size());
+        DotMap<String, DotFun<Item<E>>> snapshot = store.ownedBy(new Owner()); // the store may still be edited in place
+        return snapshot.<Items<E>>derived(Items.class, Items::sorted, (known, other) -> {
+            AtomicReference<Items<E>> items = new AtomicReference<>(known);
+            other.forEachDifference(
+                    snapshot,
+                    (key, before, after) -> items.setPlain(items.getPlain().with(key, before, after)));
+            return items.getPlain();
+        });
+    }
+
+    /** Leaves these items to the later versions of their store, which would otherwise repeat the work of many changes. */
+    void rememberFor(DotMap<String, DotFun<Item<E>>> store) {
+        store.ownedBy(new Owner()).<Items<E>>derived(Items.class, all -> this, (known, other) -> this);
+    }
+
+    /** Sorts all items of a store. */
+    static <E> Items<E> sorted(DotMap<String, DotFun<Item<E>>> store) {
+        List<Map.Entry<Slot, E>> entries = new ArrayList<>(store.size());
         store.forEach((key, writes) -> {
-            Entry<E> entry = entry(key, writes);
-            if (entry != null) {
-                entries.add(entry);
+            Item<E> item = Item.ofAny(writes);
+            if (item != null) {
+                entries.add(Map.entry(Slot.of(key, item), valueOf(item)));
             }
         });
-        entries.sort(Comparator.naturalOrder());
-        return new Items<>(entries);
+        entries.sort(Map.Entry.comparingByKey());
+        return new Items<>(
+                SortedTree.ofSorted(Comparator.<Slot>naturalOrder(), entries, Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static <E> @Nullable Entry<E> entry(String key, @Nullable DotFun<Item<E>> writes) {
-        Item<E> item = Item.ofAny(writes);
-        return item == null
-                ? null
-                : new Entry<>(
-                        key,
-                        Objects.requireNonNull(item.place().value()),
-                        Objects.requireNonNull(item.value().value()));
-    }
-
-    Items<E> copy() {
-        return new Items<>(new ArrayList<>(entries));
+    private static <E> E valueOf(Item<E> item) {
+        return Objects.requireNonNull(item.value().value());
     }
 
     int size() {
-        return entries.size();
+        return tree.size();
     }
 
-    Entry<E> get(int index) {
-        return entries.get(index);
+    String key(int index) {
+        return tree.keyAt(index).key;
+    }
+
+    Position place(int index) {
+        return tree.keyAt(index).place;
+    }
+
+    E value(int index) {
+        List<E> known = flat;
+        if (known != null) {
+            return known.get(index);
+        }
+        return ++reads > size() ? values().get(index) : tree.valueAt(index);
     }
 
     /** Returns the index of an item, or a negative number if it is absent. */
     int indexOf(String key, DotMap<String, DotFun<Item<E>>> store) {
-        Entry<E> entry = entry(key, store.get(key));
-        return entry == null ? -1 : Collections.binarySearch(entries, entry);
+        Item<E> item = Item.ofAny(store.get(key));
+        return item == null ? -1 : tree.indexOf(Slot.of(key, item));
     }
 
+    /** Returns all values in an array. */
     List<E> values() {
-        return entries.stream().map(Entry::value).toList();
+        List<E> known = flat;
+        if (known == null) {
+            List<E> all = new ArrayList<>(size());
+            tree.forEach((slot, value) -> all.add(value));
+            known = Collections.unmodifiableList(all);
+            flat = known;
+        }
+        return known;
     }
 
-    /** Updates an item, and returns the resulting change of the list, or null if there is none. */
-    @Nullable
-    ListChange<E> put(String key, @Nullable DotFun<Item<E>> before, @Nullable DotFun<Item<E>> after) {
-        Entry<E> old = entry(key, before);
-        Entry<E> now = entry(key, after);
-        if (Objects.equals(old, now)) {
-            return null;
+    /** Returns the values without copying them. */
+    List<E> view() {
+        return new View();
+    }
+
+    private final class View extends AbstractList<E> implements RandomAccess {
+
+        @Override
+        public E get(int index) {
+            return value(index);
         }
-        int from = old == null ? -1 : Collections.binarySearch(entries, old);
-        if (old != null) {
-            entries.remove(from);
+
+        @Override
+        public int size() {
+            return tree.size();
         }
-        int to = now == null ? -1 : -1 - Collections.binarySearch(entries, now);
+    }
+
+    /** Returns these items after the writes of one of them have changed. */
+    Items<E> with(String key, @Nullable DotFun<Item<E>> before, @Nullable DotFun<Item<E>> after) {
+        Item<E> old = Item.ofAny(before);
+        Item<E> now = Item.ofAny(after);
+        SortedTree<Slot, E> changed = tree;
+        if (old != null
+                && (now == null
+                        || !Objects.equals(old.place().value(), now.place().value()))) {
+            changed = changed.without(Slot.of(key, old));
+        }
         if (now != null) {
-            entries.add(to, now);
+            changed = changed.with(Slot.of(key, now), valueOf(now));
         }
-        return new ListChange<>(splices(from, to, now == null ? List.of() : List.of(now.value)));
+        return changed == tree ? this : new Items<>(changed);
     }
 
-    /* returns the splices, from left to right, for an item that is removed, inserted or both */
-    private static <E> List<ListChange.Splice<E>> splices(int from, int to, List<E> value) {
-        if (from < 0 || to < 0 || from == to) {
-            return List.of(new ListChange.Splice<>(Math.max(from, to), from < 0 ? 0 : 1, value));
-        }
-        ListChange.Splice<E> insert = new ListChange.Splice<>(to, 0, value);
-        return from < to
-                ? List.of(new ListChange.Splice<>(from, 1, List.of()), insert)
-                : List.of(insert, new ListChange.Splice<>(from + 1, 1, List.of()));
-    }
-
-    /**
-     * Returns the change from these items to later ones, or null if there is none. One pass is enough, since positions never change their
-     * order.
-     */
+    /** Returns the change from these items to later ones, or null if there is none. An item with a new value is removed and inserted. */
     @Nullable
     ListChange<E> changeTo(Items<E> later) {
-        List<ListChange.Splice<E>> splices = new ArrayList<>();
-        int mine = 0;
-        int index = 0;
-        while (mine < entries.size() || index < later.entries.size()) {
-            int start = index;
-            int removed = 0;
-            int order = compare(mine, later, index);
-            while (order != 0) {
-                removed += order < 0 ? 1 : 0;
-                mine += order < 0 ? 1 : 0;
-                index += order > 0 ? 1 : 0;
-                order = compare(mine, later, index);
+        Report<E> report = new Report<>();
+        tree.forEachDifference(later.tree, (slot, old, now) -> {
+            if (!Objects.equals(old, now)) {
+                report.add(later.tree.rank(slot), old != null, now);
             }
-            if (removed > 0 || index > start) {
-                List<E> inserted = later.entries.subList(start, index).stream()
-                        .map(Entry::value)
-                        .toList();
-                splices.add(new ListChange.Splice<>(start, removed, inserted));
-            }
-            mine++;
-            index++;
-        }
-        return splices.isEmpty() ? null : new ListChange<>(splices);
+        });
+        report.endSplice();
+        return report.splices.isEmpty() ? null : new ListChange<>(report.splices);
     }
 
-    /* 0 if both entries are equal or both lists are exhausted; an item with a new value counts as removed and inserted */
-    private int compare(int mine, Items<E> later, int index) {
-        if (mine >= entries.size() || index >= later.entries.size()) {
-            return mine < entries.size() ? -1 : index < later.entries.size() ? 1 : 0;
+    /** Combines changed items, from left to right, into splices. */
+    private static final class Report<E> {
+
+        private final List<ListChange.Splice<E>> splices = new ArrayList<>();
+        private final List<E> inserted = new ArrayList<>();
+        private int start;
+        private int removed;
+
+        void add(int index, boolean removes, @Nullable E value) {
+            if (index != start + inserted.size()) {
+                endSplice();
+                start = index;
+            }
+            removed += removes ? 1 : 0;
+            if (value != null) {
+                inserted.add(value);
+            }
         }
-        Entry<E> one = entries.get(mine);
-        Entry<E> other = later.entries.get(index);
-        int order = one.compareTo(other);
-        return order != 0 || one.value.equals(other.value) ? order : -1;
+
+        void endSplice() {
+            if (removed > 0 || !inserted.isEmpty()) {
+                splices.add(new ListChange.Splice<>(start, removed, inserted));
+                inserted.clear();
+                removed = 0;
+            }
+        }
     }
 }

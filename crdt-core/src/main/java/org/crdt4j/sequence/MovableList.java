@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -23,12 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An item keeps its identity when it is moved or set, and is never duplicated. Of concurrent moves of one item the latest wins, and
  * likewise of concurrent sets; a concurrent set and move both take effect. A move or set wins over a concurrent removal. Concurrent inserts
- * at one position are all kept, and the items that one replica adds in a row are not interleaved with others. An undo restores the
+ * at one position are all kept, and the items that one replica adds in a row are not interleaved with others. The
+ * items of two separated groups of replicas that each append in turns may be. An undo restores the
  * positions and values of its items, and keeps the moves, sets and removals that other users have made since.
  *
- * <p>Deltas may arrive in any order, late, twice and with gaps. A query takes O(1); a change takes O(log n) and shifts up to n references.
- * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after repeated inserts
- * between the same items. For many elements, a {@link Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
+ * <p>Deltas may arrive in any order, late, twice and with gaps. A query or a change takes O(log n).
+ * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after many inserts
+ * between the latest items. For many elements, a {@link Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
  *
  * <p>Kleppmann, "Moving Elements in List CRDTs", 2020.
  *
@@ -90,7 +92,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
 
     @Override
     public E get(int index) {
-        return items().get(Objects.checkIndex(index, size())).value();
+        return items().value(index);
     }
 
     /** Returns the current values. Takes O(size). */
@@ -125,6 +127,9 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
             for (int count = 0; count < added.size(); count++) {
                 insert(index + count, added.get(count));
             }
+            if (added.size() > size() / 2) {
+                items().rememberFor(store());
+            }
         });
     }
 
@@ -140,8 +145,8 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     }
 
     private Position placeAt(int index, Dot event) {
-        Position left = index == 0 ? null : items().get(index - 1).place();
-        Position right = index == size() ? null : items().get(index).place();
+        Position left = index == 0 ? null : items().place(index - 1);
+        Position right = index == size() ? null : items().place(index);
         return Position.between(left, right, event);
     }
 
@@ -154,7 +159,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Causal<DotMap<String, DotFun<Item<E>>>> set(int index, E value) {
-        String key = items().get(Objects.checkIndex(index, size())).key();
+        String key = items().key(index);
         admit(value);
         Item<E> before = item(key);
         HybridTimestamp time = replicaContext().nextTimestamp(before.value().time());
@@ -175,7 +180,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         if (from == to) {
             return nothing();
         }
-        String key = items().get(from).key();
+        String key = items().key(from);
         Item<E> before = item(key);
         HybridTimestamp time = replicaContext().nextTimestamp(before.place().time());
         Dot event = replicaContext().nextDot();
@@ -195,7 +200,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
 
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> remove(int index) {
-        return remove(items().get(Objects.checkIndex(index, size())).key());
+        return remove(items().key(index));
     }
 
     private Causal<DotMap<String, DotFun<Item<E>>>> remove(String key) {
@@ -215,7 +220,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         }
         Causal<DotMap<String, DotFun<Item<E>>>> delta =
                 commit(store().put(key, after, owner()), DotMap.touching(key, after), context.snapshot());
-        report(present.put(key, before, after));
+        Items<E> changed = present.with(key, before, after);
+        items = changed;
+        if (isObserved()) {
+            report(present.changeTo(changed));
+        }
         note(key, before, after);
         return delta;
     }
@@ -274,8 +283,8 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         return new Cursor(
                 index,
                 staysBefore,
-                index == 0 ? null : Cursor.nameOf(items().get(index - 1).key()),
-                index == size() ? null : Cursor.nameOf(items().get(index).key()));
+                index == 0 ? null : Cursor.nameOf(items().key(index - 1)),
+                index == size() ? null : Cursor.nameOf(items().key(index)));
     }
 
     /** Returns the current index of a cursor. If its item was removed, the other neighbour is used, and otherwise the original index. */
@@ -320,11 +329,10 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         if (present == null) {
             return mine.join(theirs, scope);
         }
-        Items<E> old = isObserved() ? present.copy() : present;
         DotMap<String, DotFun<Item<E>>> joined =
-                mine.join(theirs, scope, (key, before, after) -> present.put(key, before, after));
+                mine.join(theirs, scope, (key, before, after) -> items = items().with(key, before, after));
         if (isObserved()) {
-            report(old.changeTo(present));
+            report(present.changeTo(items()));
         }
         return joined;
     }
@@ -336,9 +344,18 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     }
 
     @Override
+    public void forEachChangedDot(
+            DotMap<String, DotFun<Item<E>>> before,
+            DotMap<String, DotFun<Item<E>>> after,
+            DotConsumer gone,
+            DotConsumer added) {
+        before.forEachChangedDot(after, DotFun::forEachDot, gone, added);
+    }
+
+    @Override
     public void checkInvariants() {
         super.checkInvariants();
-        if (!Items.of(store()).values().equals(value())) {
+        if (!Items.sorted(store()).values().equals(value())) {
             throw new IllegalStateException("the items are " + value() + ", but should be others");
         }
     }

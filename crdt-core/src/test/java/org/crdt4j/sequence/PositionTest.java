@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.Dot;
@@ -15,6 +16,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.CorruptDataException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PositionTest {
 
@@ -90,6 +93,96 @@ class PositionTest {
             assertTrue(bytes.length < 30, bytes.length + " bytes");
             assertEquals(position, codec.decode(Position.format(), bytes));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 7})
+    void replicasThatTakeTurns_haveShortPositions_atBothEndsAndBetweenTwoItems(int writers) {
+        List<IntUnaryOperator> places =
+                List.of(size -> size, size -> 0, size -> Math.min(1, size), size -> Math.max(0, size - 1));
+        for (IntUnaryOperator place : places) {
+            for (int inARow = 1; inARow <= 3; inARow++) {
+                List<Position> positions = new ArrayList<>();
+                for (int number = 1; number <= 300; number++) {
+                    insert(positions, place.applyAsInt(positions.size()), event(number / inARow % writers, number));
+                }
+                assertTrue(longest(positions) < 120, longest(positions) + " bytes");
+            }
+        }
+    }
+
+    @Test
+    void insertsInTheMiddle_haveShortPositions() {
+        for (int before = 0; before < 4; before++) {
+            List<Position> positions = new ArrayList<>();
+            for (int number = 1; number <= 1_000; number++) {
+                insert(positions, number <= before ? positions.size() : positions.size() / 2, event(1, number));
+            }
+            assertTrue(longest(positions) < 120, longest(positions) + " bytes");
+        }
+    }
+
+    @Test
+    void insertsOnARandomSideOfTheLatest_takeLessThanTwoBytesMoreEach() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Position> positions = new ArrayList<>();
+        int index = 0;
+        for (int number = 1; number <= 1_000; number++) {
+            insert(positions, index, event(1, number));
+            index += random.nextInt(2);
+        }
+        assertTrue(longest(positions) < 2_000, longest(positions) + " bytes");
+    }
+
+    @Property(tries = 300)
+    void whatReplicasInsertIntoOneGap_isNotMixed_afterAnyHistory(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<Position> shared = new ArrayList<>();
+        int number = 0;
+        int gap = 0;
+        int writer = 0;
+        int turns = 1 + random.nextInt(12);
+        for (int left = random.nextInt(60); left > 0; left--) {
+            writer = random.nextInt(turns) == 0 ? random.nextInt(3) : writer;
+            insert(shared, gap, event(writer, ++number));
+            gap = random.nextInt(10) == 0 ? random.nextInt(shared.size() + 1) : gap + Math.min(1, random.nextInt(4));
+        }
+        List<List<Position>> blocks = new ArrayList<>();
+        for (writer = 0; writer < 4; writer++) {
+            List<Position> own = new ArrayList<>(shared);
+            int way = random.nextInt(3);
+            int count = 1 + random.nextInt(45);
+            for (int done = 0; done < count; done++) {
+                insert(own, gap + (way == 0 ? done : way == 1 ? 0 : done / 2), event(writer, number + 1 + done));
+            }
+            blocks.add(own.subList(gap, gap + count));
+        }
+        List<Position> merged = blocks.stream().flatMap(List::stream).sorted().toList();
+        for (List<Position> block : blocks) {
+            int start = merged.indexOf(block.get(0));
+            assertTrue(block.equals(merged.subList(start, start + block.size())), "seed " + seed);
+        }
+    }
+
+    private static void insert(List<Position> positions, int index, Dot event) {
+        Position left = at(positions, index - 1);
+        Position right = at(positions, index);
+        Position made = Position.between(left, right, event);
+        assertTrue((left == null || left.compareTo(made) < 0) && (right == null || made.compareTo(right) < 0));
+        positions.add(index, made);
+    }
+
+    private static int longest(List<Position> positions) {
+        Codec codec = Codec.standard();
+        Position longest = null;
+        int most = 0;
+        for (Position position : positions) {
+            int length = codec.encode(Position.format(), position).length;
+            longest = length > most ? position : longest;
+            most = Math.max(most, length);
+        }
+        assertEquals(longest, codec.decode(Position.format(), codec.encode(Position.format(), longest)));
+        return most;
     }
 
     @Test
