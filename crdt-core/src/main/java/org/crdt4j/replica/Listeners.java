@@ -33,7 +33,7 @@ final class Listeners {
     private final Backlog backlog;
     private final CallbackQueue callbacks;
     private final Map<String, Audience> byName = new HashMap<>();
-    private final List<Prefixed> prefixed = new ArrayList<>();
+    private final PrefixIndex<Recipient<ObjectChange<?>>> prefixed = new PrefixIndex<>();
     private final List<Pending> pending = new ArrayList<>();
     private boolean local;
 
@@ -42,14 +42,6 @@ final class Listeners {
 
     /* the listeners of a name, which may not have an object yet, and the type that they expect */
     private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
-
-    /* a listener of all objects with a name prefix, of any type */
-    private record Prefixed(String prefix, Recipient<ObjectChange<?>> listener) {
-
-        boolean matches(String name) {
-            return name.startsWith(prefix) && !Retirements.isInternal(name);
-        }
-    }
 
     Listeners(ReplicaState state, Object lock, ListenerCalls calls) {
         this.state = state;
@@ -109,15 +101,11 @@ final class Listeners {
     /* the result is only valid until the next subscription changes */
     private List<? extends Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
         List<? extends Recipient<? super ObjectChange<Object>>> named = audienceOf(entry);
-        if (prefixed.isEmpty()) {
+        if (prefixed.isEmpty() || Retirements.isInternal(entry.name())) {
             return named;
         }
         List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(named);
-        for (Prefixed each : prefixed) {
-            if (each.matches(entry.name())) {
-                recipients.add(each.listener);
-            }
-        }
+        recipients.addAll(prefixed.matching(entry.name()));
         return recipients;
     }
 
@@ -169,25 +157,25 @@ final class Listeners {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
         state.objects().startingWith(prefix).forEach(this::settle);
-        Prefixed added = new Prefixed(prefix, new Recipient<>(listener, calls.failures));
+        Recipient<ObjectChange<?>> added = new Recipient<>(listener, calls.failures);
         if (first != null) {
             Map<String, Object> values = new TreeMap<>();
             state.objects()
                     .startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
                     .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
-            callbacks.add(added.listener.call(first, Collections.unmodifiableMap(values)));
+            callbacks.add(added.call(first, Collections.unmodifiableMap(values)));
         }
-        prefixed.add(added);
+        prefixed.add(prefix, added);
         state.objects().startingWith(prefix).forEach(this::observe);
-        return () -> remove(added);
+        return () -> removePrefixed(prefix, added);
     }
 
-    private void remove(Prefixed gone) {
-        gone.listener.leave();
+    private void removePrefixed(String prefix, Recipient<ObjectChange<?>> gone) {
+        gone.leave();
         synchronized (lock) {
-            if (prefixed.removeIf(each -> each == gone)) {
-                state.objects().startingWith(gone.prefix).forEach(this::observe);
+            if (prefixed.remove(prefix, gone)) {
+                state.objects().startingWith(prefix).forEach(this::observe);
             }
         }
     }
