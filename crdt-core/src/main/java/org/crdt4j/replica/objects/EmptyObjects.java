@@ -1,40 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.objects;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Tracks which objects are empty, and since when. */
 final class EmptyObjects {
 
-    private static final long NOT_ASKED = Long.MIN_VALUE;
+    /* later than any time */
+    private static final long NOT_ASKED = Long.MAX_VALUE;
 
-    private final Map<ObjectEntry<?, ?, ?>, Long> since = new LinkedHashMap<>();
+    private final Map<ObjectEntry<?, ?, ?>, Long> since = new HashMap<>();
+    private final NavigableMap<Long, Set<ObjectEntry<?, ?, ?>>> byTime = new TreeMap<>();
 
     /** Checks whether an object is empty after a change, and restarts its retention. */
     void changed(ObjectEntry<?, ?, ?> entry) {
-        since.remove(entry);
+        forget(entry);
         compacted(entry);
     }
 
     /** Checks whether an object is empty after a compaction, which does not change its value. */
     void compacted(ObjectEntry<?, ?, ?> entry) {
-        if (entry.isEmpty()) {
-            since.putIfAbsent(entry, NOT_ASKED);
+        if (entry.isEmpty() && !since.containsKey(entry)) {
+            put(entry, NOT_ASKED);
         }
     }
 
-    void forget(ObjectEntry<?, ?, ?> entry) {
-        since.remove(entry);
+    private void put(ObjectEntry<?, ?, ?> entry, long start) {
+        since.put(entry, start);
+        byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
     }
 
-    /** Returns the objects that have been empty for this long, counted from the first call that found them empty. */
+    void forget(ObjectEntry<?, ?, ?> entry) {
+        Long start = since.remove(entry);
+        if (start != null) {
+            byTime.computeIfPresent(
+                    start, (time, entries) -> entries.remove(entry) && entries.isEmpty() ? null : entries);
+        }
+    }
+
+    /** Returns the objects that have been empty for this long, counted from the first call that found them empty. Visits no others. */
     List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
-        since.replaceAll((entry, start) -> start == NOT_ASKED ? nowMillis : start);
-        return since.entrySet().stream()
-                .filter(empty -> nowMillis - empty.getValue() >= millis)
-                .<ObjectEntry<?, ?, ?>>map(Map.Entry::getKey)
+        Set<ObjectEntry<?, ?, ?>> found = byTime.remove(NOT_ASKED);
+        if (found != null) {
+            found.forEach(entry -> put(entry, nowMillis));
+        }
+        return byTime.entrySet().stream()
+                .takeWhile(empty -> nowMillis - empty.getKey() >= millis)
+                .flatMap(empty -> empty.getValue().stream())
                 .toList();
     }
 }
