@@ -274,20 +274,21 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public List<byte[]> deltasSince(VersionVector seen) {
         List<byte[]> messages = new ArrayList<>();
         return replicaLock.changing(() -> {
-            whole(seen).forEachRemaining(messages::add);
+            replies.deltas(prepare(seen)).forEachRemaining(messages::add);
             return messages;
         });
     }
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return replicaLock.changing(() -> whole(seen));
+        return replicaLock.changing(() -> replies.whole(prepare(seen)));
     }
 
-    private Iterator<byte[]> whole(VersionVector seen) {
+    /* makes the replica ready to answer, and returns the complete version */
+    private VersionVector prepare(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
         lateWrites.checkClock();
-        return replies.whole(state.received().retirements().complete(seen));
+        return state.received().retirements().complete(seen);
     }
 
     @Override

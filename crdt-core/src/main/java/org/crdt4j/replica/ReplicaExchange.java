@@ -29,7 +29,8 @@ public sealed interface ReplicaExchange permits Replica {
     List<Reaction> receiveAll(List<byte[]> messages);
 
     /**
-     * Returns what a peer lacks, as messages for any transport, such as a queue, a file or an HTTP response.
+     * Returns what a peer lacks, as messages for any transport, such as a queue, a file or an HTTP response. A peer that is slightly
+     * behind may get the changes as they were made, including values that later ones have removed.
      *
      * @param seen the peer's {@link Replica#version}
      * @return messages for the peer's {@link Replica#receive}; after receiving all of them, it has all that this replica has now
@@ -38,6 +39,7 @@ public sealed interface ReplicaExchange permits Replica {
 
     /**
      * Like {@link #deltasSince}, one message at a time, so that not all are in memory at once. Other threads can change the replica between messages.
+     * The messages have only the present state of the changed objects, so each of these objects is read whole.
      *
      * @param seen the peer's {@link Replica#version}
      * @return messages for the peer's {@link Replica#receive}, created on demand; after receiving all of them, it has at least all that this replica

@@ -69,11 +69,9 @@ public record ReplicaStats(
         ReplicaCounters counters = state.counters();
         long pending = 0;
         long missing = 0;
-        for (OperationObject<?, ?, ?, ?> object : state.objects().operationBased()) {
-            if (object.pending() > 0) {
-                pending += object.pending();
-                missing += object.missing().size();
-            }
+        for (OperationObject<?, ?, ?, ?> object : state.objects().withPendingOperations()) {
+            pending += object.pending();
+            missing += object.missing().size();
         }
         return new ReplicaStats(
                 state.objects().size(),

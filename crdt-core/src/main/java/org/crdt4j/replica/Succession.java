@@ -319,7 +319,7 @@ public final class Succession {
     }
 
     private boolean isAnyOperationPending() {
-        return state.objects().operationBased().stream().anyMatch(object -> object.pending() > 0);
+        return !state.objects().withPendingOperations().isEmpty();
     }
 
     /**

@@ -2,15 +2,22 @@
 package org.crdt4j.replica.message;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +75,26 @@ public final class AtomicEvents {
     /** Objects that must be sent in one message, and the events that link them. */
     public record Unit(Set<String> names, Set<Event> events) {}
 
+    /* the events of an origin that a peer lacks are adjacent, so finding them does not visit the others */
+    private static final Comparator<Event> ORDER = AtomicEvents::compare;
+
     private final int maxEvents;
     private final Map<Group, Event> latest = new LinkedHashMap<>();
-    private final Map<String, Set<Group>> byName = new HashMap<>();
+    private final Map<String, NavigableSet<Event>> byName = new HashMap<>();
 
     public AtomicEvents(int maxEvents) {
         this.maxEvents = maxEvents;
+    }
+
+    /* the names only decide if a number was used twice */
+    @SuppressWarnings("ReferenceEquality") // comparing an event with itself must not read all its names
+    private static int compare(Event one, Event other) {
+        int order = one.origin.equals(other.origin)
+                ? Long.compare(one.last, other.last)
+                : one.origin.compareTo(other.origin);
+        return order != 0 || one == other
+                ? order
+                : Arrays.compare(one.names.toArray(String[]::new), other.names.toArray(String[]::new));
     }
 
     public boolean isEmpty() {
@@ -87,16 +108,18 @@ public final class AtomicEvents {
     public void add(Event event) {
         Group group = new Group(event);
         Event present = latest.get(group);
-        if (present != null) {
-            if (present.last < event.last) {
-                latest.remove(group);
-                latest.put(group, event);
-            }
+        if (present != null && present.last >= event.last) {
             return;
         }
+        latest.remove(group);
         latest.put(group, event);
-        event.names.forEach(name ->
-                byName.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(group));
+        for (String name : event.names) {
+            NavigableSet<Event> events = byName.computeIfAbsent(name, key -> new TreeSet<>(ORDER));
+            events.add(event);
+            if (present != null) {
+                events.remove(present);
+            }
+        }
         if (latest.size() > maxEvents) {
             remove(latest.keySet().iterator().next());
         }
@@ -109,29 +132,84 @@ public final class AtomicEvents {
     }
 
     private void remove(Group group) {
-        latest.remove(group);
-        for (String name : group.names) {
-            Set<Group> rest = byName.getOrDefault(name, Set.of());
-            rest.remove(group);
-            if (rest.isEmpty()) {
-                byName.remove(name);
-            }
+        Event gone = Objects.requireNonNull(latest.remove(group));
+        for (String name : gone.names) {
+            byName.computeIfPresent(name, (key, rest) -> rest.remove(gone) && rest.isEmpty() ? null : rest);
         }
     }
 
     /** Returns the objects that a peer at this version must receive with an object: those changed with it, transitively. */
     public Unit unit(String name, VersionVector seen) {
         Unit unit = new Unit(new LinkedHashSet<>(), new LinkedHashSet<>());
+        Set<Event> visited = Collections.newSetFromMap(new IdentityHashMap<>()); // hashing an event reads all its names
         Deque<String> open = new ArrayDeque<>(List.of(name));
         unit.names.add(name);
         while (!open.isEmpty()) {
-            for (Group group : byName.getOrDefault(open.removeFirst(), Set.of())) {
-                Event event = Objects.requireNonNull(latest.get(group));
-                if (event.last > seen.get(event.origin) && unit.events.add(event)) {
+            for (Event event : unseen(open.removeFirst(), seen)) {
+                if (visited.add(event)) {
+                    unit.events.add(event);
                     event.names.stream().filter(unit.names::add).forEach(open::addLast);
                 }
             }
         }
         return unit;
+    }
+
+    private List<Event> unseen(String name, VersionVector seen) {
+        NavigableSet<Event> events = byName.get(name);
+        if (events == null) {
+            return List.of();
+        }
+        List<Event> unseen = new ArrayList<>();
+        Event next = events.last();
+        while (next != null) {
+            if (seen.covers(next.origin, next.last)) {
+                next = events.lower(new Event(next.origin, 0, List.of()));
+            } else {
+                unseen.add(next);
+                next = events.lower(next);
+            }
+        }
+        Collections.reverse(unseen);
+        return unseen;
+    }
+
+    /**
+     * Leaves out each event whose objects are linked by later events of its origin. The units stay the same for every version, and an origin
+     * keeps fewer events than objects.
+     */
+    public static List<Event> spanning(Collection<Event> events) {
+        List<Event> kept = new ArrayList<>();
+        Map<ReplicaId, Map<String, String>> forests = new HashMap<>();
+        for (Event event : events.stream().sorted(ORDER.reversed()).toList()) {
+            if (link(event.names, forests.computeIfAbsent(event.origin, origin -> new HashMap<>()))) {
+                kept.add(event);
+            }
+        }
+        Collections.reverse(kept);
+        return kept;
+    }
+
+    /* the union of a disjoint-set forest; returns whether the names were in more than one set */
+    private static boolean link(List<String> names, Map<String, String> parents) {
+        int before = parents.size();
+        for (String name : names) {
+            String root = root(name, parents);
+            String first = root(names.get(0), parents);
+            if (!root.equals(first)) {
+                parents.put(root, first);
+            }
+        }
+        return parents.size() > before;
+    }
+
+    private static String root(String name, Map<String, String> parents) {
+        String at = name;
+        for (String parent = parents.get(at); parent != null; parent = parents.get(at)) {
+            String grandparent = parents.getOrDefault(parent, parent);
+            parents.put(at, grandparent);
+            at = grandparent;
+        }
+        return at;
     }
 }

@@ -48,7 +48,7 @@ public final class Contradictions {
             return true;
         }
         try {
-            return (isWhole && lastEventDiffers(entry, row, last))
+            return (isWhole && !row.leftOut().covers(state.id(), last) && lastEventDiffers(entry, row, last))
                     || (entry instanceof DottedEntry<?, ?, ?> dotted && sharedDotsDiffer(dotted, row));
         } catch (CrdtException unreadable) { // refused and counted when the row is joined
             return false;

@@ -19,7 +19,6 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.replica.message.DotCount;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -197,9 +196,18 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     }
 
     private boolean isLarge(S store) {
-        DotCount dots = new DotCount();
-        store.forEachDot(dots);
-        return dots.count() > batchLimits().wholeDots();
+        return DotLimit.isExceeded(batchLimits().wholeDots(), store::forEachDot);
+    }
+
+    /* the visible dots come first, since they need no snapshot */
+    @Override
+    public boolean isRowCostly(int dots) {
+        return DotLimit.isExceeded(dots, this::forEachVisibleDot) || DotLimit.isExceeded(dots, this::forEachDot);
+    }
+
+    @Override
+    byte[] noContent(Codec codec) {
+        return codec.encode(causalType().storeFormat(), causalType().bottomStore());
     }
 
     @Override

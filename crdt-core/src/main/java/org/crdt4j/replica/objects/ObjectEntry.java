@@ -15,16 +15,21 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
+import org.crdt4j.counter.GrowOnlyCounter;
+import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.set.ReadableSet;
+import org.crdt4j.sketch.Sketch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,6 +222,32 @@ public abstract sealed class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D
     /** Whether the row for a peer at this version is certainly too large. Visits no more dots than a row may have. */
     public boolean isTooLarge(VersionVector peerSaw) {
         return false;
+    }
+
+    /** Whether a row for a peer that is slightly behind may cost more than a number of dots do. Visits no more than that. */
+    public boolean isRowCostly(int dots) {
+        if (crdt instanceof OperationObject<?, ?, ?, ?>
+                || crdt instanceof LatticeCrdt<?, ?>
+                || crdt instanceof GrowOnlyCounter
+                || crdt instanceof PnCounter) {
+            return false; // operations are sent in part, and single values stay small
+        }
+        /* any other type without dots is sent whole, and may have grown with each event */
+        return clock.snapshot().size() > dots
+                || hold(live -> live instanceof ReadableSet<?> set
+                        ? set.size() > dots
+                        : live instanceof Sketch sketch && sketch.value() > dots);
+    }
+
+    /** Returns a row without content, which a peer accepts only if it has all events of this object. */
+    public final Message.Row receipt(Codec codec) {
+        VersionVector reflected = clock.vector();
+        return new Message.Row(name, type.name(), reflected, CausalContext.of(reflected), noContent(codec.plain()));
+    }
+
+    /** Returns the content of a row that has none. */
+    byte[] noContent(Codec codec) {
+        return codec.encode(type.format(), type.bottom());
     }
 
     /** Decodes and checks the content of a row, without changing anything. */

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.objects;
 
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -24,7 +25,8 @@ public final class ObjectStore {
     /* isEmpty is called without the lock */
     private final Map<String, UnreadableEntry> unreadable = new ConcurrentSkipListMap<>();
 
-    private final List<OperationObject<?, ?, ?, ?>> operationBased = new ArrayList<>();
+    /* the objects that had pending operations after a change */
+    private final Set<ObjectEntry<?, ?, ?>> pending = new HashSet<>();
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final EmptyObjects empty = new EmptyObjects();
     private final Assemblies assemblies;
@@ -101,9 +103,22 @@ public final class ObjectStore {
         return unreadable;
     }
 
-    /** Returns the operation-based objects; they are never dropped. */
-    public List<OperationObject<?, ?, ?, ?>> operationBased() {
-        return operationBased;
+    /** Returns the operation-based objects with operations that cannot take effect yet. Visits no others. */
+    public List<OperationObject<?, ?, ?, ?>> withPendingOperations() {
+        pending.removeIf(entry -> !hasPendingOperations(entry));
+        return pending.stream().flatMap(entry -> entry.operations().stream()).toList();
+    }
+
+    private static boolean hasPendingOperations(ObjectEntry<?, ?, ?> entry) {
+        return entry.crdt() instanceof OperationObject<?, ?, ?, ?> object && object.pending() > 0;
+    }
+
+    /** Must be called after every change of an object. */
+    void changed(ObjectEntry<?, ?, ?> entry) {
+        fingerprints.changed(entry);
+        if (hasPendingOperations(entry)) {
+            pending.add(entry);
+        }
     }
 
     /** Returns the objects that could not be sent or stored. */
@@ -148,17 +163,12 @@ public final class ObjectStore {
         if (entry instanceof UnreadableEntry kept) {
             unreadable.put(kept.name(), kept);
         }
-        connect(entry);
-    }
-
-    private void connect(ObjectEntry<?, ?, ?> entry) {
-        entry.operations().ifPresent(operationBased::add);
         observe(entry);
     }
 
     private void forget(ObjectEntry<?, ?, ?> entry) {
         empty.forget(entry);
-        entry.operations().ifPresent(operationBased::remove);
+        pending.remove(entry);
         if (entry instanceof UnreadableEntry kept) {
             unreadable.remove(kept.name());
         }
@@ -172,10 +182,9 @@ public final class ObjectStore {
 
     /** Runs an action on each entry that may replace its live object. */
     void renewAll(Consumer<ObjectEntry<?, ?, ?>> renewal) {
-        operationBased.clear();
         for (ObjectEntry<?, ?, ?> entry : all()) {
             renewal.accept(entry);
-            connect(entry);
+            observe(entry);
         }
     }
 

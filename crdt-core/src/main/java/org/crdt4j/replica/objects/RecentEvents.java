@@ -3,6 +3,7 @@ package org.crdt4j.replica.objects;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -128,19 +129,20 @@ public final class RecentEvents {
 
     /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */
     public List<Message.AnyPush> find(CausalContext numbers) {
-        List<Message.AnyPush> found = new ArrayList<>();
-        long count = 0;
-        for (int index = 0; index < size; index++) {
+        List<PushedEvent> found = new ArrayList<>();
+        long left = numbers.size();
+        for (int index = size - 1; index >= 0 && left > 0 && found.size() < MOST_AGAIN; index--) {
             PushedEvent event = events[at(index)];
             if (event != null && numbers.covers(event.origin(), event.last())) {
-                try {
-                    found.add(event.written());
-                } catch (CrdtException | IllegalArgumentException refusal) {
-                    return List.of(); // the peer then gets rows, which can leave out parts
-                }
-                count += event.last() - event.first() + 1;
+                found.add(event);
+                left -= event.last() - event.first() + 1;
             }
         }
-        return found.size() > MOST_AGAIN || count != numbers.size() ? List.of() : found;
+        Collections.reverse(found);
+        try {
+            return left == 0 ? found.stream().map(PushedEvent::written).toList() : List.of();
+        } catch (CrdtException | IllegalArgumentException refusal) {
+            return List.of(); // the peer then gets rows, which can leave out parts
+        }
     }
 }

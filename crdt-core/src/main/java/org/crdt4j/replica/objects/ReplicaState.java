@@ -218,7 +218,7 @@ public final class ReplicaState {
 
     /** Must be called after every change of an object. */
     public void changed(ObjectEntry<?, ?, ?> entry) {
-        objects.fingerprints().changed(entry);
+        objects.changed(entry);
         if (entry.isInternal
                 && entry.name().equals(Retirements.OBJECT)
                 && entry.hold(Crdt::value) instanceof Collection<?> elements) {
@@ -231,10 +231,12 @@ public final class ReplicaState {
      * an early event or an incomplete answer.
      */
     public boolean isSettled() {
+        return objects.unreadable().isEmpty() && isAtVersion();
+    }
+
+    /** Whether no object reflects events beyond the version. */
+    public boolean isAtVersion() {
         ahead.removeIf(origin -> history.index().last(origin) <= received.contiguous(origin));
-        return objects.unreadable().isEmpty()
-                && !received.hasGaps()
-                && ahead.isEmpty()
-                && received.emptiedBy().isEmpty();
+        return !received.hasGaps() && ahead.isEmpty() && received.emptiedBy().isEmpty();
     }
 }

@@ -29,6 +29,7 @@ final class Changes extends Answer {
 
     /* the objects that were sent ahead of their turn */
     private final Set<ObjectEntry<?, ?, ?>> sent = new HashSet<>();
+    private final SentGroups groups = new SentGroups();
     private final Deque<ObjectEntry<?, ?, ?>> large = new ArrayDeque<>();
     private final Set<ObjectEntry<?, ?, ?>> missing = new HashSet<>();
     private final List<List<ObjectEntry<?, ?, ?>>> messages = new ArrayList<>();
@@ -58,7 +59,7 @@ final class Changes extends Answer {
             finish();
             return end();
         }
-        RowBatch batch = replies.batch(request, this::sendBefore);
+        RowBatch batch = replies.batch(request, groups, this::sendBefore);
         while (!batch.isFull() && left.hasNext()) {
             ObjectEntry<?, ?, ?> next = left.next();
             if (!sent.contains(next)) {

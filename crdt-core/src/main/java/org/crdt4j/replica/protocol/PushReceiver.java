@@ -22,6 +22,7 @@ import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.objects.Retirements;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the pushed events of peers, and stored ones. Guarded by the replica's lock. */
@@ -58,6 +59,9 @@ final class PushReceiver {
         }
 
         abstract void join(Message.AnyPush event);
+
+        /** Whether a stored part may be sent to a peer. */
+        abstract boolean canBeSentAgain();
     }
 
     private final class Applied<T extends Crdt<D, C>, D extends Delta<D>, C> extends Part {
@@ -75,6 +79,13 @@ final class PushReceiver {
         void join(Message.AnyPush event) {
             LateTimes.note(state.settings().clock(), object, content.latestTimestamp());
             state.join(object, content.value(), event.origin(), message.last());
+        }
+
+        /* a retirement is never pushed, and a peer refuses a time that is too far ahead */
+        @Override
+        boolean canBeSentAgain() {
+            return !object.name().equals(Retirements.OBJECT)
+                    && content.latestTimestamp().compareTo(latestAcceptable.get()) <= 0;
         }
     }
 
@@ -94,6 +105,11 @@ final class PushReceiver {
         @Override
         void join(Message.AnyPush event) {
             unreadable.keep(entry, event, message, reason);
+        }
+
+        @Override
+        boolean canBeSentAgain() {
+            return false;
         }
     }
 
@@ -125,9 +141,12 @@ final class PushReceiver {
     /** Handles the events that a peer has sent again. A refused one does not block the others. */
     Response onEvents(Message.Events events, Consumer<Message> store) {
         boolean grew = false;
+        boolean waits = false;
         for (Message.AnyPush event : events.events()) {
             try {
-                grew |= joinOrHold(event, store).grew();
+                Response response = joinOrHold(event, store);
+                grew |= response.grew();
+                waits |= response.waits();
             } catch (DuplicateReplicaException duplicate) {
                 throw duplicate; // all are received again under another identity
             } catch (CrdtException refusal) {
@@ -135,7 +154,7 @@ final class PushReceiver {
             }
         }
         state.counters().add(Metric.ANSWERS_COMPLETED);
-        return new Response(grew, Collections.emptyIterator());
+        return new Response(grew, Collections.emptyIterator()).waiting(waits);
     }
 
     /* whether an early event has now been applied, or never will be */
@@ -214,6 +233,9 @@ final class PushReceiver {
                         : part)
                 .toList();
         apply(parts, push);
+        if (parts.size() == push.parts().size() && parts.stream().allMatch(Part::canBeSentAgain)) {
+            state.history().recent().add(push);
+        }
         if (own) {
             state.restoreLastEvent(push.last());
         }

@@ -4,12 +4,14 @@ package org.crdt4j.replica.protocol;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.message.EventsAhead;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -31,6 +33,7 @@ public final class Replies {
     /* How often events are requested before objects are: some events may be refused, or wait for one that no replica has. */
     public static final int MOST_ATTEMPTS = 10;
     private static final int MOST_RUNS = 1_024;
+    private static final int MOST_SCANS = 16;
 
     final ReplicaState state;
     final Object lock;
@@ -40,6 +43,8 @@ public final class Replies {
     private final RowBatch.Codecs rowCodecs;
     private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
+    private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MOST_SCANS);
+    private final Replay replay;
 
     /* the version at which events were requested, and how often */
     private VersionVector askedAt = VersionVector.empty();
@@ -51,6 +56,7 @@ public final class Replies {
         this.checkOpen = checkOpen;
         this.force = force;
         this.codec = state.codec();
+        this.replay = new Replay(state);
         this.rowCodecs = RowBatch.Codecs.of(codec, state.settings().batchLimits());
         this.wholeRows = new RowBatch.Codecs(codec.plain(), codec.plain());
     }
@@ -139,18 +145,13 @@ public final class Replies {
     /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
     Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
         state.unconfirmed.noteAnswer();
-        boolean isScan = pull.scan()
-                || state.settings()
-                        .rules()
-                        .isBelowFloor(pull.version(), state.received().floor());
-        List<Message.AnyPush> events = isScan
-                ? List.of()
-                : state.history().recent().missedBy(pull, state.received().snapshot());
-        if (!events.isEmpty()) {
-            try {
-                return List.of(encode(new Message.Events(events))).iterator();
-            } catch (LimitExceededException tooMany) { // too many for one message; objects can be divided
-            }
+        boolean isScan = pull.scan() || isBelowFloor(pull.version());
+        byte[] events = isScan
+                ? null
+                : inOneMessage(
+                        state.history().recent().missedBy(pull, state.received().snapshot()));
+        if (events != null) {
+            return List.of(events).iterator();
         }
         Message.AnswerId answer = state.identity().nextAnswer();
         return isScan
@@ -159,6 +160,19 @@ public final class Replies {
                         this,
                         answer,
                         Request.of(pull, protocolLevel, state.settings().rules()));
+    }
+
+    private boolean isBelowFloor(VersionVector seen) {
+        return state.settings().rules().isBelowFloor(seen, state.received().floor());
+    }
+
+    /* returns null if there are none, or too many for one message; objects can be divided */
+    private byte @Nullable [] inOneMessage(List<Message.AnyPush> events) {
+        try {
+            return events.isEmpty() ? null : encode(new Message.Events(events));
+        } catch (LimitExceededException tooMany) {
+            return null;
+        }
     }
 
     /** Resends messages of an answer; none if the answer is no longer recorded. */
@@ -176,21 +190,40 @@ public final class Replies {
     public Iterator<byte[]> comparison(String low, String high, int round) {
         return new Objects(
                 new Message.Range(state.identity().nextAnswer(), low, high, state.version(), round),
-                ProtocolLevel.FIRST);
+                ProtocolLevel.FIRST,
+                new SentGroups());
     }
 
     Iterator<byte[]> range(Message.Range range, long protocolLevel) {
         VersionVector header = ProtocolLevel.without(range.header());
+        SentGroups groups = range.isComparison()
+                ? new SentGroups()
+                : scans.computeIfAbsent(range.answer(), scan -> new SentGroups())
+                        .forRange(range.low());
         return new Objects(
-                new Message.Range(range.answer(), range.low(), range.high(), header, range.round()), protocolLevel);
+                new Message.Range(range.answer(), range.low(), range.high(), header, range.round()),
+                protocolLevel,
+                groups);
     }
 
-    /** Returns all that a peer at a version lacks, without a further round trip. */
+    /** Returns all that a peer at a version lacks, without a further round trip: the kept pushes if they cost less than rows. */
+    public Iterator<byte[]> deltas(VersionVector seen) {
+        byte[] events = isBelowFloor(seen) ? null : inOneMessage(replay.since(seen));
+        if (events == null) {
+            return whole(seen);
+        }
+        state.unconfirmed.noteAnswer();
+        force.run();
+        return List.of(events).iterator();
+    }
+
+    /** Returns the rows of all that a peer at a version lacks, without a further round trip. */
     public Iterator<byte[]> whole(VersionVector seen) {
         state.unconfirmed.noteAnswer();
         Message.AnswerId answer = state.identity().nextAnswer();
-        return state.settings().rules().isBelowFloor(seen, state.received().floor())
-                ? new Objects(new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST)
+        return isBelowFloor(seen)
+                ? new Objects(
+                        new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST, new SentGroups())
                 : new Changes(this, answer, new Request(seen, true, ProtocolLevel.PIECES));
     }
 
@@ -204,9 +237,9 @@ public final class Replies {
     }
 
     /** Creates an empty batch for a peer that requests changes. */
-    RowBatch batch(Request request, BiConsumer<KeptMessages, VersionVector> sendBefore) {
+    RowBatch batch(Request request, SentGroups groups, BiConsumer<KeptMessages, VersionVector> sendBefore) {
         VersionVector floor = request.protocolLevel() < ProtocolLevel.PIECES ? null : request.since();
-        return new RowBatch(state, codecs(request.protocolLevel()), request, floor, sendBefore);
+        return new RowBatch(state, codecs(request.protocolLevel()), request, floor, groups, sendBefore);
     }
 
     PieceStream apart(
@@ -255,10 +288,12 @@ public final class Replies {
 
         private final Message.Range range;
         private final long protocolLevel;
+        private final SentGroups groups;
         private String low;
 
-        Objects(Message.Range range, long protocolLevel) {
+        Objects(Message.Range range, long protocolLevel, SentGroups groups) {
             super(Replies.this);
+            this.groups = groups;
             this.range = range;
             this.protocolLevel = protocolLevel;
             this.low = range.low();
@@ -274,19 +309,22 @@ public final class Replies {
                     protocolLevel < ProtocolLevel.PIECES
                             ? null
                             : state.received().floor(),
+                    groups,
                     this::sendBefore);
             String next = null;
             for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
                 KeptMessages events = eventsOf(entry);
-                if (batch.isFull() || (events != null && !low.equals(entry.name()))) {
+                if ((batch.isFull() && !batch.contains(entry)) || (events != null && !low.equals(entry.name()))) {
                     next = entry.name();
                     break;
                 }
                 if (events != null) {
                     return events(entry, events, batch);
                 }
-                if (entry.isUsed()) {
+                if (range.isComparison() && entry.isUsed()) {
                     batch.add(entry);
+                } else if (entry.isUsed()) {
+                    batch.list(entry);
                 }
                 if (batch.lacks(entry)) {
                     if (entry.name().equals(low)) {
@@ -297,6 +335,7 @@ public final class Replies {
                     break;
                 }
             }
+            batch.noteSent();
             Message.Range part = part(next);
             /* objects with events beyond the version cannot be compared: no peer is in that state */
             boolean isComparable = !range.isComparison() || state.isSettled();

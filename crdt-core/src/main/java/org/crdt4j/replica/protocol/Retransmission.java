@@ -12,6 +12,7 @@ final class Retransmission extends Answer {
 
     private final SentAnswers.Sent sent;
     private final Iterator<Integer> indexes;
+    private final SentGroups groups = new SentGroups();
 
     Retransmission(Replies replies, SentAnswers.Sent sent, List<Integer> indexes) {
         super(replies);
@@ -29,7 +30,7 @@ final class Retransmission extends Answer {
         }
         int index = indexes.next();
         List<ObjectEntry<?, ?, ?>> entries = sent.messages().get(index);
-        RowBatch batch = replies.batch(sent.request(), this::sendBefore);
+        RowBatch batch = replies.batch(sent.request(), groups, this::sendBefore);
         entries.forEach(batch::add);
         batch.failed().forEach(this::withhold);
         Message.Advance end = sent.end();

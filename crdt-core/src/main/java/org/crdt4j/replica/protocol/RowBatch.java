@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
@@ -55,6 +56,7 @@ public final class RowBatch {
     private final Request request;
     private final @Nullable VersionVector floor;
     private final BiConsumer<KeptMessages, VersionVector> sendBefore;
+    private final SentGroups groups;
     private final List<Message.Row> rows = new ArrayList<>();
     private final List<ObjectEntry<?, ?, ?>> packed = new ArrayList<>();
     private final Set<ObjectEntry<?, ?, ?>> broughtAlong = new HashSet<>();
@@ -62,6 +64,8 @@ public final class RowBatch {
     private final Set<AtomicEvents.Event> events = new LinkedHashSet<>();
     private final Set<ObjectEntry<?, ?, ?>> large = new LinkedHashSet<>();
     private final Map<ObjectEntry<?, ?, ?>, RuntimeException> failed = new LinkedHashMap<>();
+    /* apart from the rows, since a row replaces a receipt if the group is sent again */
+    private final Map<ObjectEntry<?, ?, ?>, Message.Row> receipts = new LinkedHashMap<>();
     private boolean isSummarised;
     private long bytes;
 
@@ -72,6 +76,7 @@ public final class RowBatch {
      * @param codecs encode the rows
      * @param request the peer's version, and how left-out dots are sent
      * @param floor the floor that the peer already knows; null if floors cannot be sent to it
+     * @param groups what earlier messages of the answer have sent
      * @param sendBefore receives the messages of unreadable objects, which the peer needs before this batch
      */
     RowBatch(
@@ -79,7 +84,9 @@ public final class RowBatch {
             Codecs codecs,
             Request request,
             @Nullable VersionVector floor,
+            SentGroups groups,
             BiConsumer<KeptMessages, VersionVector> sendBefore) {
+        this.groups = groups;
         this.state = state;
         this.codecs = codecs;
         this.request = request;
@@ -90,11 +97,13 @@ public final class RowBatch {
     boolean isFull() {
         return !large.isEmpty()
                 || bytes >= Math.min(state.settings().batchLimits().rowBytes(), codecs.unitBytes())
-                || rows.size() >= MAX_ROWS;
+                || rows.size() + receipts.size() >= MAX_ROWS;
     }
 
     List<Message.Row> rows() {
-        return rows;
+        return receipts.isEmpty()
+                ? rows
+                : Stream.concat(rows.stream(), receipts.values().stream()).toList();
     }
 
     /** Returns the objects of the rows. */
@@ -122,9 +131,18 @@ public final class RowBatch {
         return large.contains(entry) || failed.containsKey(entry);
     }
 
+    /** Whether an object was added, by itself or with its group. */
+    boolean contains(ObjectEntry<?, ?, ?> entry) {
+        return entries.contains(entry);
+    }
+
     void add(ObjectEntry<?, ?, ?> entry) {
+        if (contains(entry)) {
+            return;
+        }
         if (!state.settings().rules().travelTogether()
-                || state.history().atomic().isEmpty()) {
+                || state.history().atomic().isEmpty()
+                || groups.isSplit(entry)) {
             put(entry, codecs.alone);
             return;
         }
@@ -132,9 +150,27 @@ public final class RowBatch {
         put(entry, unit.names().size() > 1 ? codecs.together : codecs.alone);
         events.addAll(unit.events());
         for (String name : unit.names()) {
-            if (bytes < codecs.unitBytes()) {
-                state.objects().find(name).ifPresent(this::bringAlong);
+            if (bytes >= codecs.unitBytes()) {
+                groups.split(unit.names());
+                break;
             }
+            state.objects().find(name).ifPresent(this::bringAlong);
+        }
+    }
+
+    /** Lists an object in its range: by a receipt if an earlier message has brought it along, otherwise as {@link #add} does. */
+    void list(ObjectEntry<?, ?, ?> entry) {
+        if (!groups.contains(entry)) {
+            add(entry);
+        } else if (!contains(entry)) {
+            receipts.put(entry, above(entry, entry.receipt(state.codec())));
+        }
+    }
+
+    /** Records that the groups of this batch are sent. */
+    void noteSent() {
+        if (!events.isEmpty()) {
+            broughtAlong.forEach(groups::add);
         }
     }
 
@@ -147,8 +183,9 @@ public final class RowBatch {
     /* returns whether it was included */
     private boolean put(ObjectEntry<?, ?, ?> entry, Codec codec) {
         if (!entries.add(entry)) {
-            return true;
+            return !lacks(entry);
         }
+        receipts.remove(entry);
         Message.Row row = row(entry, codec);
         if (row == null) {
             return false;
@@ -195,6 +232,7 @@ public final class RowBatch {
         return state.history().atomic().isEmpty() && !isSummarised
                 ? null
                 : new Message.AtomicGroups(
-                        state.received().retirements().shorten(request.since(), request.since()), List.copyOf(events));
+                        state.received().retirements().shorten(request.since(), request.since()),
+                        AtomicEvents.spanning(events));
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowJoin implements Assemblies.Join {
 
     /* the size in bytes from which a join is slow enough that readers get a copy in the meantime */
-    private static final int LARGE = 1 << 16;
+    static final int LARGE = 1 << 16;
 
     private final ReplicaState state;
     private final Scans scans;
