@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.JoinScope;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -36,10 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@linkplain #settled settled} post keeps its place permanently, since no earlier event can arrive; the posts after it are
  * {@linkplain #tentative tentative}. Deltas may arrive in any order, late, repeatedly and with gaps.
  *
- * <p>An append takes O(log n + concurrent posts), and so does joining the delta of one post if its place is near the end; a late post moves
- * the references of all posts after it. Joining a whole state takes O(n), or O(n log n) if many of its posts are late; {@link #value}
- * copies. Nested in a map, each update and each query of the order takes an additional O(n log n). The dot, the time and the parents of a
- * post are kept permanently; there are no tombstones. Items must be immutable. Not thread-safe.
+ * <p>An append takes O(log n + concurrent posts), also nested in a map. Joining a post takes O(log n), however late it is, and so does
+ * reading the post at a position. A removal takes O(n log n), since the remaining posts are ordered again. The dot,
+ * the time and the parents of a post are kept permanently; there are no tombstones. Items must be immutable. Not thread-safe.
  *
  * <p>Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978; Terry et al., "Managing Update Conflicts in Bayou",
  * 1995 (tentative and settled).
@@ -48,8 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
 
-    /* timeline holds the order of the store; it is null until it is needed, and again after posts were removed. LogStore explains why its
-     * join is correct, Timeline why its order is.
+    /* LogStore explains why its join is correct, Timeline why its order is.
      *
      * A post is settled if its rank, the greatest of the post and its ancestors, is below the watermark. Posts are ordered by rank, so the
      * settled ones are a prefix. A post that arrives with a time at or after the watermark has at least that rank, and so has every post
@@ -57,9 +56,6 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
 
     private static final CausalType<CausalLog<Object>, LogStore<Object>, LogChange<Object>> TYPE = new CausalType<>(
             "causal-log", LogStore.empty(), CausalLog::new, LogStore.formatWithParents(WireFormat.value()));
-
-    /* volatile, since forEachVisibleDot may also create it from another thread */
-    private volatile @Nullable Timeline<E> timeline;
 
     /**
      * Creates an empty log.
@@ -86,12 +82,11 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     }
 
     private Timeline<E> timeline() {
-        Timeline<E> known = timeline;
-        if (known == null) {
-            known = Timeline.of(store().entries());
-            timeline = known;
-        }
-        return known;
+        return timelineOf(store());
+    }
+
+    private static <E> Timeline<E> timelineOf(LogStore<E> store) {
+        return store.derived(Timeline.derivation());
     }
 
     /**
@@ -100,36 +95,34 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * @return how many there are
      */
     public int size() {
-        return entries().size();
+        return timeline().order().size();
     }
 
     /**
      * Returns the visible posts, in order.
      *
-     * @return a read-only live view; positions change when posts arrive late
+     * @return a read-only live view; positions change when posts arrive late. Its iterators and sublists are snapshots
      */
     public List<LogEntry<E>> entries() {
-        return timeline().entries();
+        return TreeValues.live(() -> timeline().order());
     }
 
-    /** Returns the items of the visible posts, in order. Takes O(n). */
+    /** Returns the items of the currently visible posts, in order, in O(1). */
     @Override
     public List<E> value() {
-        List<E> items = new ArrayList<>(size());
-        entries().forEach(entry -> items.add(entry.item()));
-        return Collections.unmodifiableList(items);
+        return Collections.unmodifiableList(new TreeValues<>(timeline().order(), LogEntry::item));
     }
 
     /**
      * Returns the posts that no event at or after a watermark can move or precede: those that are earlier than it, together with all their
-     * ancestors. Takes O(log n), and O(settled posts) for the copy.
+     * ancestors. They are not copied.
      *
      * @param watermark a time before which no replica creates events any more and before which all events have arrived
      * @return the first part of {@link #entries}
      */
     public List<LogEntry<E>> settled(HybridTimestamp watermark) {
         Timeline<E> now = timeline();
-        return List.copyOf(now.entries().subList(0, now.countBefore(watermark)));
+        return Collections.unmodifiableList(now.entries().subList(0, now.countBefore(watermark)));
     }
 
     /**
@@ -150,7 +143,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      */
     public List<LogEntry<E>> tentative(HybridTimestamp watermark) {
         Timeline<E> now = timeline();
-        return List.copyOf(
+        return Collections.unmodifiableList(
                 now.entries().subList(now.countBefore(watermark), now.entries().size()));
     }
 
@@ -179,7 +172,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * @return the posts that have not arrived, ascending
      */
     public Set<Dot> missing() {
-        return Collections.unmodifiableSet(timeline().missing());
+        return Collections.unmodifiableSet(new TreeSet<>(timeline().missing()));
     }
 
     /**
@@ -258,7 +251,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * @return the posts without a visible answer
      */
     public DotSet newest() {
-        return DotSet.of(timeline().frontier().toArray(new Dot[0]));
+        return timeline().frontier();
     }
 
     /**
@@ -267,8 +260,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * @return the greatest time, {@link HybridTimestamp#ZERO} if there is no post
      */
     public HybridTimestamp latest() {
-        Timeline<E> now = timeline();
-        return now.entries().isEmpty() ? HybridTimestamp.ZERO : now.latest().time();
+        return timeline().latest();
     }
 
     /**
@@ -294,11 +286,14 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     private Causal<LogStore<E>> append(E item, HybridTimestamp time, DotSet parents) {
         replicaContext().admit(Objects.requireNonNull(item, "item"));
         Objects.requireNonNull(time, "time");
-        Timeline<E> now = timeline();
+        LogStore<E> before = store();
         Dot dot = replicaContext().nextDot();
         LogEntry<E> entry = new LogEntry<>(dot, time, item, parents);
-        Causal<LogStore<E>> delta = commit(store().put(entry, owner()), LogStore.of(entry), CausalContext.of(dot));
-        report(inserted(now, now.addSorted(List.of(entry))));
+        Causal<LogStore<E>> delta =
+                commit(before.with(entry, Timeline.derivation()), LogStore.of(entry), CausalContext.of(dot));
+        if (isObserved()) {
+            report(change(before, store()));
+        }
         return delta;
     }
 
@@ -312,51 +307,36 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     }
 
     @Override
-    protected void emptied() {
-        timeline = null;
-    }
-
-    @Override
-    protected LogStore<E> join(LogStore<E> mine, LogStore<E> theirs, JoinScope scope) {
-        Timeline<E> known = isObserved() ? timeline() : timeline;
-        LogStore.Merge<E> merge = mine.merge(theirs, scope);
-        if (known == null) {
-            return merge.store();
-        }
-        if (!merge.isMoreThanAdded() && !known.isWorthRebuilding(merge.added())) {
-            report(inserted(known, known.addSorted(merge.added())));
-        } else if (isObserved()) {
-            Timeline<E> rebuilt = Timeline.of(merge.store().entries());
-            timeline = rebuilt;
-            report(LogChange.between(known.entries(), rebuilt.entries()));
-        } else {
-            timeline = null;
-        }
-        return merge.store();
-    }
-
-    private @Nullable LogChange<E> inserted(Timeline<E> now, List<LogEntry<E>> shown) {
-        if (shown.isEmpty() || !isObserved()) {
-            return null;
-        }
-        List<LogChange.Placed<E>> placed = new ArrayList<>();
-        shown.forEach(entry -> placed.add(new LogChange.Placed<>(now.positionOf(entry.dot()), entry)));
-        return new LogChange<>(List.of(), placed);
-    }
-
-    @Override
     public @Nullable LogChange<E> change(LogStore<E> before, LogStore<E> after) {
-        return LogChange.between(
-                Timeline.of(before.entries()).entries(),
-                Timeline.of(after.entries()).entries());
+        Timeline<E> was = timelineOf(before);
+        Timeline<E> is = timelineOf(after);
+        if (after.addedSince(before) == null) {
+            return LogChange.between(was.entries(), is.entries());
+        }
+        /* Additions neither hide nor move a post. */
+        List<LogChange.Placed<E>> inserted = new ArrayList<>();
+        was.forEachDifference(is, dot -> {}, dot -> {
+            int position = is.positionOf(dot);
+            inserted.add(new LogChange.Placed<>(position, is.order().valueAt(position)));
+        });
+        inserted.sort(Comparator.comparingInt(LogChange.Placed::position));
+        return inserted.isEmpty() ? null : new LogChange<>(List.of(), inserted);
     }
 
     @Override
     protected void forEachVisibleDot(LogStore<E> present, DotConsumer action) {
-        Timeline<E> shown = present == store() ? timeline() : Timeline.of(present.entries());
-        for (LogEntry<E> entry : shown.entries()) {
+        for (LogEntry<E> entry : timelineOf(present).entries()) {
             action.accept(entry.dot().replica(), entry.dot().counter());
         }
+    }
+
+    @Override
+    public void forEachChangedDot(LogStore<E> before, LogStore<E> after, DotConsumer gone, DotConsumer added) {
+        timelineOf(before)
+                .forEachDifference(
+                        timelineOf(after),
+                        dot -> gone.accept(dot.replica(), dot.counter()),
+                        dot -> added.accept(dot.replica(), dot.counter()));
     }
 
     @Override
@@ -369,11 +349,11 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
                 }
             }
         }
-        Timeline<E> rebuilt = Timeline.of(store().entries());
+        Timeline<E> rebuilt = store().derivedAgain(Timeline.derivation());
         boolean isSame = rebuilt.entries().equals(entries())
                 && rebuilt.frontier().equals(timeline().frontier())
                 && rebuilt.waiting().equals(waiting())
-                && rebuilt.missing().equals(missing());
+                && rebuilt.missing().equals(timeline().missing());
         if (!isSame) {
             throw new IllegalStateException("the order is " + entries() + ", waiting " + waiting() + ", but should be "
                     + rebuilt.entries() + ", waiting " + rebuilt.waiting());

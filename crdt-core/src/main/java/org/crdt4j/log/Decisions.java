@@ -3,71 +3,98 @@ package org.crdt4j.log;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogEntry;
-import org.crdt4j.internal.BinarySearch;
+import org.crdt4j.internal.SortedTree;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a ledger in order, each with the stock that remains after it. Units above 0 were restocked, units below 0 were reserved.
+ * The events of a ledger in order, with the decision on each. Units above 0 were restocked, units below 0 were reserved. Immutable; versions
+ * share most of their rows.
  */
 final class Decisions {
 
     /* A decision depends only on the preceding events, through one number: the stock that they left. So an event at the end is decided from
-     * the last line alone. After a late event, the following ones are decided again until the remaining stock is the same as before. */
+     * `available` alone. A late event changes the stock of all later ones, but usually few decisions. So no row stores its stock. A late
+     * event enters as rejected, and then the first wrong decision is reversed until none is left. That one is wrong for good, since all
+     * before it are right: the work is O(log n) for each decision that really changes. */
 
-    private static final int FEW = 1_000;
-
-    private final List<Row> rows = new ArrayList<>();
-
-    private static final class Row implements Comparable<Row> {
-
-        private final LogEntry<Long> entry;
-        private boolean decided;
-        private boolean accepted;
-        private BigInteger remaining = BigInteger.ZERO;
-
-        Row(LogEntry<Long> entry) {
-            this.entry = entry;
-        }
-
-        /* returns whether the decision or the remaining stock has changed */
-        boolean decide(BigInteger stock) {
-            BigInteger rest = stock.add(BigInteger.valueOf(entry.item()));
-            boolean suffices = rest.signum() >= 0;
-            BigInteger now = suffices ? rest : stock;
-            boolean isSame = decided && accepted == suffices && remaining.equals(now);
-            decided = true;
-            accepted = suffices;
-            remaining = now;
-            return !isSame;
-        }
-
-        boolean isReservation() {
-            return entry.item() < 0;
-        }
-
-        Reservation reservation() {
-            return new Reservation(entry.dot(), entry.time(), -entry.item(), accepted);
+    static final Derivation<Long, Decisions> DERIVATION = new Derivation<>() {
+        @Override
+        public Decisions empty() {
+            return NONE;
         }
 
         @Override
-        public int compareTo(Row other) {
-            return entry.compareTo(other.entry);
+        public Decisions plus(Decisions before, List<LogEntry<Long>> added, SortedTree<Dot, LogEntry<Long>> all) {
+            return before.plus(added);
         }
+    };
+
+    private static final Decisions NONE = new Decisions(null, null, BigInteger.ZERO);
+
+    private final @Nullable DecisionTree rows;
+    private final @Nullable LogEntry<Long> last;
+    private final BigInteger available;
+
+    private Decisions(@Nullable DecisionTree rows, @Nullable LogEntry<Long> last, BigInteger available) {
+        this.rows = rows;
+        this.last = last;
+        this.available = available;
     }
 
-    static Decisions of(Collection<LogEntry<Long>> entries) {
-        Decisions decisions = new Decisions();
-        decisions.addAll(entries);
-        return decisions;
+    private Decisions plus(List<LogEntry<Long>> added) {
+        List<LogEntry<Long>> late = new ArrayList<>();
+        List<LogEntry<Long>> following = new ArrayList<>(added.size());
+        added.forEach(event -> (isLate(event) ? late : following).add(event));
+        following.sort(null);
+        return withLate(late, event -> {}).followedBy(following);
+    }
+
+    /** Passes on, in order, the events whose decision changes if further ones are added, and perhaps some of those. */
+    void forEachReversedBy(List<LogEntry<Long>> added, Consumer<LogEntry<Long>> action) {
+        withLate(added.stream().filter(this::isLate).toList(), action);
+    }
+
+    private boolean isLate(LogEntry<Long> event) {
+        return last != null && event.compareTo(last) < 0;
+    }
+
+    private Decisions withLate(List<LogEntry<Long>> events, Consumer<LogEntry<Long>> reversed) {
+        if (events.isEmpty()) {
+            return this;
+        }
+        DecisionTree tree = rows;
+        for (LogEntry<Long> event : events) {
+            tree = DecisionTree.with(tree, event, event.item() > 0);
+        }
+        for (DecisionTree wrong = DecisionTree.firstWrong(tree); wrong != null; wrong = DecisionTree.firstWrong(tree)) {
+            tree = DecisionTree.with(tree, wrong.event(), !wrong.isAccepted());
+            reversed.accept(wrong.event());
+        }
+        return new Decisions(tree, last, DecisionTree.total(tree));
+    }
+
+    private Decisions followedBy(List<LogEntry<Long>> events) {
+        if (events.isEmpty()) {
+            return this;
+        }
+        BigInteger stock = available;
+        boolean[] accepted = new boolean[events.size()];
+        for (int index = 0; index < accepted.length; index++) {
+            BigInteger rest = stock.add(BigInteger.valueOf(events.get(index).item()));
+            accepted[index] = rest.signum() >= 0;
+            stock = accepted[index] ? rest : stock;
+        }
+        return new Decisions(DecisionTree.followedBy(rows, events, accepted), events.get(events.size() - 1), stock);
     }
 
     /** Returns the remaining stock. */
     BigInteger available() {
-        return rows.isEmpty() ? BigInteger.ZERO : rows.get(rows.size() - 1).remaining;
+        return available;
     }
 
     /**
@@ -75,93 +102,46 @@ final class Decisions {
      * event may come before, between or after them.
      */
     BigInteger stockAt(HybridTimestamp time) {
-        int before = count(time, false);
-        BigInteger least = before == 0 ? BigInteger.ZERO : rows.get(before - 1).remaining;
-        for (Row row : rows.subList(before, count(time, true))) {
-            least = least.min(row.remaining);
-        }
-        return least;
+        return time.compareTo(latest()) > 0 ? available : DecisionTree.leastStockAt(rows, time);
     }
 
     /** Returns the time of the last event, {@link HybridTimestamp#ZERO} if there is none. */
     HybridTimestamp latest() {
-        return rows.isEmpty()
-                ? HybridTimestamp.ZERO
-                : rows.get(rows.size() - 1).entry.time();
-    }
-
-    /** Returns whether rebuilding the order is cheaper than adding these events one by one. */
-    boolean isWorthRebuilding(List<LogEntry<Long>> entries) {
-        return entries.size() > FEW
-                && !rows.isEmpty()
-                && entries.stream().anyMatch(entry -> entry.compareTo(rows.get(rows.size() - 1).entry) < 0);
-    }
-
-    /** Adds events that are not here yet. Returns the reservations among them, and the existing reservations whose decision has changed. */
-    Difference addAll(Collection<LogEntry<Long>> entries) {
-        List<Row> fresh = new ArrayList<>();
-        entries.forEach(entry -> fresh.add(new Row(entry)));
-        fresh.sort(null);
-        int first = rows.size();
-        for (Row row : fresh) {
-            boolean isLast = rows.isEmpty() || rows.get(rows.size() - 1).compareTo(row) < 0;
-            int position = isLast ? rows.size() : -1 - Collections.binarySearch(rows, row);
-            rows.add(position, row);
-            first = Math.min(first, position);
-        }
-        return decideFrom(first, fresh.size());
-    }
-
-    private Difference decideFrom(int first, int undecided) {
-        Difference difference = new Difference(new ArrayList<>(), new ArrayList<>());
-        BigInteger stock = first == 0 ? BigInteger.ZERO : rows.get(first - 1).remaining;
-        int open = undecided;
-        for (int index = first; index < rows.size(); index++) {
-            Row row = rows.get(index);
-            boolean isNew = !row.decided;
-            boolean before = row.accepted;
-            boolean isSame = !row.decide(stock);
-            if (isNew && row.isReservation()) {
-                difference.made.add(row.reservation());
-            } else if (row.accepted != before && row.isReservation()) {
-                difference.changed.add(row.reservation());
-            }
-            open -= isNew ? 1 : 0;
-            if (isSame && open == 0) {
-                break;
-            }
-            stock = row.remaining;
-        }
-        return difference;
-    }
-
-    /** The new reservations, and those whose decision changed, with their current decisions; both in order. */
-    record Difference(List<Reservation> made, List<Reservation> changed) {}
-
-    /** Returns the reservations before a time, or the other ones, in order. */
-    List<Reservation> reservations(HybridTimestamp watermark, boolean before) {
-        int count = count(watermark, false);
-        return (before ? rows.subList(0, count) : rows.subList(count, rows.size()))
-                .stream().filter(Row::isReservation).map(Row::reservation).toList();
-    }
-
-    /* returns the number of events before a time, or up to and including it */
-    private int count(HybridTimestamp time, boolean included) {
-        return BinarySearch.countLeading(rows, row -> row.entry.time().compareTo(time) < (included ? 1 : 0));
+        return last == null ? HybridTimestamp.ZERO : last.time();
     }
 
     /** Returns the decision on a known reservation. */
-    Reservation find(LogEntry<Long> entry) {
-        return rows.get(Collections.binarySearch(rows, new Row(entry))).reservation();
+    Reservation find(LogEntry<Long> event) {
+        return reservation(DecisionTree.find(rows, event));
     }
 
     /** Returns all reservations, in order. */
     List<Reservation> reservations() {
-        return rows.stream().filter(Row::isReservation).map(Row::reservation).toList();
+        return reservations(HybridTimestamp.ZERO, false);
     }
 
-    /** Returns the stock that remained after each event, for checks. */
-    List<BigInteger> stocks() {
-        return rows.stream().map(row -> row.remaining).toList();
+    /** Returns the reservations before a time, or the other ones, in order. */
+    List<Reservation> reservations(HybridTimestamp watermark, boolean before) {
+        return select(watermark, before, false);
+    }
+
+    /** Returns the rejected reservations before a time, in order. */
+    List<Reservation> rejectedBefore(HybridTimestamp watermark) {
+        return select(watermark, true, true);
+    }
+
+    private List<Reservation> select(HybridTimestamp watermark, boolean before, boolean onlyRejected) {
+        List<Reservation> selected = new ArrayList<>();
+        DecisionTree.forEach(rows, watermark, before, onlyRejected, row -> {
+            if (row.event().item() < 0) {
+                selected.add(reservation(row));
+            }
+        });
+        return List.copyOf(selected);
+    }
+
+    private static Reservation reservation(DecisionTree row) {
+        LogEntry<Long> event = row.event();
+        return new Reservation(event.dot(), event.time(), -event.item(), row.isAccepted());
     }
 }

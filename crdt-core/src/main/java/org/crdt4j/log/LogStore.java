@@ -24,20 +24,24 @@ import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.internal.SortedTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dot store of logs: an entry for each dot. Immutable, except that its owner may edit it in place.
+ * The dot store of logs: an entry for each dot. Immutable, except that its owner may {@linkplain #put put} entries in place. Versions share
+ * most of their memory, so adding an entry takes O(log n), also after a snapshot.
  *
  * <p>The join keeps an entry that both sides have, and an entry that one side has and the other has not seen. It removes an entry that one
  * side has seen and no longer has. A <b>partial</b> store, such as that of an append, contains every event of the log that its context
- * covers; joining it costs O(its own entries). Any other store describes all events, and joining it costs O(both).
+ * covers; any other store describes all events. A join takes O(log n) for each entry that the other side has or has seen, and O(n log n) if
+ * it removes entries.
  *
  * @param <E> the logged items
  */
 public final class LogStore<E> implements DotStore<LogStore<E>> {
 
-    /* `entries` is written only through edit(), that is, by the owner.
+    /* `entries` and `hasParents` are written only by put(), that is, by the owner. A store inherits `memo` from the version that it was made
+     * of if entries were only added, so the entries of a memo are always a subset of `entries`.
      *
      * A removed parent must not delay its children. So every join removes a parent from its children as soon as it is known to be removed:
      * covered by either context and absent from the joined store. The parents of an entry are therefore those that its author wrote, except
@@ -45,20 +49,55 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * two versions of an entry differ, their common parents are kept.) Only joining a store that is not partial can reveal that the parent
      * of an existing entry was removed: a partial store contains everything that its context covers. */
 
-    private static final LogStore<?> EMPTY = new LogStore<>(Map.of(), false, null);
+    private static final LogStore<?> EMPTY = new LogStore<>(SortedTree.<Dot, LogEntry<Object>>empty(), false, false);
 
-    private final Map<Dot, LogEntry<E>> entries;
+    private SortedTree<Dot, LogEntry<E>> entries;
+
+    /* false only if no entry has a parent */
+    private boolean hasParents;
+
     private final boolean partial;
-    private final @Nullable Owner owner;
+    private @Nullable Owner owner;
 
-    private LogStore(Map<Dot, LogEntry<E>> entries, boolean partial, @Nullable Owner owner) {
+    /* Readers may race to set it: it is immutable, and each of their values is right. */
+    private @Nullable Memo<E, ?> memo;
+
+    private record Memo<E, V>(Derivation<E, V> derivation, SortedTree<Dot, LogEntry<E>> entries, V value) {}
+
+    private LogStore(SortedTree<Dot, LogEntry<E>> entries, boolean hasParents, boolean partial) {
         this.entries = entries;
+        this.hasParents = hasParents;
         this.partial = partial;
-        this.owner = owner;
     }
 
-    /** The result of a join: the store, the added entries, and whether any entry was removed or lost a parent. */
-    record Merge<E>(LogStore<E> store, List<LogEntry<E>> added, boolean isMoreThanAdded) {}
+    private static <E> LogStore<E> ofAll(Collection<LogEntry<E>> entries, boolean partial) {
+        if (entries.isEmpty() && !partial) {
+            return empty();
+        }
+        List<LogEntry<E>> sorted = new ArrayList<>(entries);
+        sorted.sort(Comparator.comparing(LogEntry::dot));
+        return new LogStore<>(treeOf(sorted), haveParents(sorted), partial);
+    }
+
+    private static <E> SortedTree<Dot, LogEntry<E>> treeOf(List<LogEntry<E>> byDot) {
+        return SortedTree.ofSorted(Comparator.<Dot>naturalOrder(), byDot, LogEntry::dot, entry -> entry);
+    }
+
+    private static <E> boolean haveParents(List<LogEntry<E>> entries) {
+        for (LogEntry<E> entry : entries) {
+            if (!entry.parents().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* returns a later version, which has all entries of this one */
+    private LogStore<E> grown(SortedTree<Dot, LogEntry<E>> all, boolean addsParents, boolean isPartial) {
+        LogStore<E> grown = new LogStore<>(all, hasParents || addsParents, isPartial);
+        grown.memo = memo;
+        return grown;
+    }
 
     /**
      * Returns the empty store.
@@ -79,7 +118,8 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * @return the partial store
      */
     public static <E> LogStore<E> of(LogEntry<E> entry) {
-        return new LogStore<>(Map.of(entry.dot(), entry), true, null);
+        SortedTree<Dot, LogEntry<E>> none = LogStore.<E>empty().entries;
+        return new LogStore<>(none.with(entry.dot(), entry), !entry.parents().isEmpty(), true);
     }
 
     /**
@@ -98,7 +138,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * @return a read-only live view, in no particular order
      */
     public Collection<LogEntry<E>> entries() {
-        return Collections.unmodifiableCollection(entries.values());
+        return Collections.unmodifiableCollection(TreeValues.live(() -> entries));
     }
 
     /**
@@ -121,7 +161,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             throw new IllegalStateException(
                     "a delta of " + entries.size() + " events: pass the delta that a single mutator has returned");
         }
-        return entries.keySet().iterator().next();
+        return entries.keyAt(0);
     }
 
     /**
@@ -150,9 +190,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
 
     @Override
     public void forEachDot(DotConsumer action) {
-        for (Dot dot : entries.keySet()) {
-            action.accept(dot.replica(), dot.counter());
-        }
+        entries.forEach((dot, entry) -> action.accept(dot.replica(), dot.counter()));
     }
 
     /**
@@ -163,103 +201,184 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * @return this store if the editor owns it, otherwise an edited copy that the editor owns
      */
     public LogStore<E> put(LogEntry<E> entry, Owner editor) {
-        LogStore<E> target = edit(editor);
-        target.entries.put(entry.dot(), entry);
+        LogStore<E> target = owner != null && owner == editor ? this : grown(entries, false, partial);
+        target.owner = editor;
+        if (get(entry.dot()) != null) {
+            target.memo = null;
+        }
+        target.entries = entries.with(entry.dot(), entry);
+        target.hasParents |= !entry.parents().isEmpty();
         return target;
     }
 
-    private LogStore<E> edit(@Nullable Owner editor) {
-        return editor != null && owner == editor ? this : new LogStore<>(new HashMap<>(entries), partial, editor);
+    /** Returns a version with a new entry. Its derived value is up to date, which saves searching for the entry later. */
+    <V> LogStore<E> with(LogEntry<E> entry, Derivation<E, V> derivation) {
+        SortedTree<Dot, LogEntry<E>> all = entries.with(entry.dot(), entry);
+        LogStore<E> grown = new LogStore<>(all, hasParents || !entry.parents().isEmpty(), partial);
+        if (all.size() > entries.size()) {
+            grown.memo = new Memo<>(derivation, all, derivation.plus(derived(derivation), List.of(entry), all));
+        }
+        return grown;
+    }
+
+    /**
+     * Returns a value that follows from the entries. The store remembers it, and later versions only add their new entries to it. So a
+     * live object over a store has nothing to build.
+     */
+    <V> V derived(Derivation<E, V> derivation) {
+        if (entries.isEmpty()) {
+            return derivation.empty();
+        }
+        Memo<E, ?> any = memo;
+        @SuppressWarnings("unchecked") // the derivation determines the type of its value
+        Memo<E, V> known = any != null && any.derivation == derivation ? (Memo<E, V>) any : null;
+        if (known != null && known.entries == entries) {
+            return known.value;
+        }
+        V value = known == null
+                ? derivedAgain(derivation)
+                : derivation.plus(known.value, Objects.requireNonNull(addedSince(known.entries)), entries);
+        memo = new Memo<>(derivation, entries, value);
+        return value;
+    }
+
+    /** Computes a derived value from all entries, without using or changing the remembered one. */
+    <V> V derivedAgain(Derivation<E, V> derivation) {
+        return derivation.plus(derivation.empty(), new ArrayList<>(entries()), entries);
+    }
+
+    /** Returns the entries that another version lacks, or null if that version has an entry that is absent or different here. */
+    @Nullable
+    List<LogEntry<E>> addedSince(LogStore<E> earlier) {
+        return addedSince(earlier.entries);
+    }
+
+    private @Nullable List<LogEntry<E>> addedSince(SortedTree<Dot, LogEntry<E>> earlier) {
+        List<LogEntry<E>> added = new ArrayList<>();
+        boolean[] isOnlyAdded = {true};
+        earlier.forEachDifference(entries, (dot, before, after) -> {
+            if (before == null) {
+                added.add(Objects.requireNonNull(after));
+            } else if (!before.equals(after)) {
+                isOnlyAdded[0] = false;
+            }
+        });
+        return isOnlyAdded[0] ? added : null;
+    }
+
+    /** Passes on the dots that only this version has, and those that only a later one has. */
+    void forEachChangedDot(LogStore<E> later, DotConsumer gone, DotConsumer added) {
+        entries.forEachDifference(later.entries, (dot, before, after) -> {
+            if (before == null || after == null) {
+                (after == null ? gone : added).accept(dot.replica(), dot.counter());
+            }
+        });
     }
 
     @Override
     public LogStore<E> join(LogStore<E> other, JoinScope scope) {
-        return merge(other, scope).store;
-    }
-
-    Merge<E> merge(LogStore<E> other, JoinScope scope) {
         if (this == other) {
-            return new Merge<>(this, List.of(), false);
+            return this;
         }
         List<LogEntry<E>> added = new ArrayList<>();
-        Map<Dot, LogEntry<E>> changed = new HashMap<>();
-        for (LogEntry<E> theirs : other.entries.values()) {
-            LogEntry<E> mine = entries.get(theirs.dot());
-            if (mine != null) {
-                keepParents(mine, parent -> theirs.parents().contains(parent.replica(), parent.counter()), changed);
-            } else if (!scope.mine().covers(theirs.dot())) {
-                added.add(theirs);
+        List<LogEntry<E>> changed = new ArrayList<>();
+        other.entries.forEach((dot, theirs) -> {
+            LogEntry<E> mine = entries.get(dot);
+            if (mine == null) {
+                if (!scope.mine().covers(dot)) {
+                    added.add(theirs);
+                }
+            } else if (!mine.parents().equals(theirs.parents())) {
+                LogEntry<E> common =
+                        keepingParents(mine, parent -> theirs.parents().contains(parent.replica(), parent.counter()));
+                if (common != mine) {
+                    changed.add(common);
+                }
             }
-        }
-        List<Dot> gone = other.partial ? List.of() : absentFrom(other, scope.theirs());
-        boolean isSame = added.isEmpty() && changed.isEmpty() && gone.isEmpty();
-        if (isSame && (other.partial || !mayOrphan(scope.theirs()))) {
-            return new Merge<>(partial && !other.partial ? whole() : this, List.of(), false);
+        });
+        List<LogEntry<E>> gone = other.partial ? List.of() : removedBy(other, scope.theirs());
+        boolean isOnlyAdded = changed.isEmpty() && gone.isEmpty();
+        boolean isPartial = partial && other.partial;
+        if (isOnlyAdded && added.isEmpty() && (other.partial || !hasLostParent(entries, scope.theirs()))) {
+            return isPartial == partial ? this : entries.isEmpty() ? empty() : grown(entries, false, false);
         }
         scope.markChanged();
-        return apply(other.partial, added, changed, gone, scope);
+        DotCover seen = scope.mine().or(scope.theirs());
+        SortedTree<Dot, LogEntry<E>> joined = withAll(withAll(entries, added), changed);
+        for (LogEntry<E> entry : gone) {
+            joined = joined.without(entry.dot());
+        }
+        if (isOnlyAdded && (other.partial || !hasLostParent(joined, seen))) {
+            return grown(withoutLostParents(joined, added, seen), other.hasParents, isPartial);
+        }
+        List<LogEntry<E>> affected = other.partial ? added : TreeValues.of(joined);
+        return new LogStore<>(withoutLostParents(joined, affected, seen), hasParents || other.hasParents, isPartial);
+    }
+
+    private static <E> SortedTree<Dot, LogEntry<E>> withAll(
+            SortedTree<Dot, LogEntry<E>> tree, List<LogEntry<E>> byDot) {
+        if (tree.isEmpty()) {
+            return treeOf(byDot);
+        }
+        SortedTree<Dot, LogEntry<E>> larger = tree;
+        for (LogEntry<E> entry : byDot) {
+            larger = larger.with(entry.dot(), entry);
+        }
+        return larger;
     }
 
     /* returns the entries that the other side has seen and no longer has */
-    private List<Dot> absentFrom(LogStore<E> other, DotCover theySaw) {
-        List<Dot> absent = new ArrayList<>();
-        for (Dot dot : entries.keySet()) {
-            if (!other.entries.containsKey(dot) && theySaw.covers(dot)) {
-                absent.add(dot);
-            }
-        }
-        return absent;
+    private List<LogEntry<E>> removedBy(LogStore<E> other, DotCover theySaw) {
+        List<LogEntry<E>> removed = select(theySaw, true);
+        removed.removeIf(entry -> other.get(entry.dot()) != null);
+        return removed;
     }
 
-    private LogStore<E> whole() {
-        return entries.isEmpty() ? empty() : new LogStore<>(new HashMap<>(entries), false, null);
-    }
-
-    /* returns whether the other side has seen a parent that is absent here; this side has not seen it, otherwise its child would have lost
-     * it */
-    private boolean mayOrphan(DotCover theySaw) {
-        for (LogEntry<E> entry : entries.values()) {
-            for (Dot parent : entry.parents().dots()) {
-                if (!entries.containsKey(parent) && theySaw.covers(parent)) {
-                    return true;
+    /* Returns the entries that a cover has, or the other ones. The rest is skipped in runs. */
+    private List<LogEntry<E>> select(DotCover cover, boolean covered) {
+        List<LogEntry<E>> selected = new ArrayList<>();
+        int rank = 0;
+        while (rank < entries.size()) {
+            Dot first = entries.keyAt(rank);
+            long last = cover.alikeUntil(first.replica(), first.counter(), Long.MAX_VALUE);
+            int index = last == first.counter() ? rank : entries.indexOf(new Dot(first.replica(), last));
+            int end = index < 0 ? -1 - index : index + 1;
+            if (cover.covers(first) == covered) {
+                for (int next = rank; next < end; next++) {
+                    selected.add(entries.valueAt(next));
                 }
             }
+            rank = end;
         }
-        return false;
+        return selected;
     }
 
-    private Merge<E> apply(
-            boolean onlyAdds, List<LogEntry<E>> added, Map<Dot, LogEntry<E>> changed, List<Dot> gone, JoinScope scope) {
-        LogStore<E> edited = edit(scope.owner());
-        Map<Dot, LogEntry<E>> joined = edited.entries;
-        added.forEach(entry -> joined.put(entry.dot(), entry));
-        joined.putAll(changed);
-        gone.forEach(joined::remove);
-        DotCover seen = scope.mine().or(scope.theirs());
-        Map<Dot, LogEntry<E>> orphaned = new HashMap<>();
-        for (LogEntry<E> entry : onlyAdds ? added : joined.values()) {
-            keepParents(entry, parent -> joined.containsKey(parent) || !seen.covers(parent), orphaned);
-        }
-        joined.putAll(orphaned);
-        boolean moreThanAdded = !changed.isEmpty() || !gone.isEmpty();
-        List<LogEntry<E>> asJoined = new ArrayList<>(added.size());
-        for (LogEntry<E> entry : added) {
-            LogEntry<E> orphan = orphaned.remove(entry.dot());
-            asJoined.add(orphan == null ? entry : orphan);
-        }
-        LogStore<E> result = edited.partial && !onlyAdds ? new LogStore<>(joined, false, scope.owner()) : edited;
-        return new Merge<>(result, asJoined, moreThanAdded || !orphaned.isEmpty());
+    /* returns whether an entry of this store waits for a parent that was seen and is not among the joined entries */
+    private boolean hasLostParent(SortedTree<Dot, LogEntry<E>> joined, DotCover seen) {
+        return hasParents
+                && derived(Timeline.derivation()).missing().stream()
+                        .anyMatch(parent -> joined.get(parent) == null && seen.covers(parent));
     }
 
-    private static <E> void keepParents(LogEntry<E> entry, Predicate<Dot> test, Map<Dot, LogEntry<E>> changed) {
-        DotSet parents = entry.parents();
-        if (parents.isEmpty()) {
-            return;
+    private static <E> SortedTree<Dot, LogEntry<E>> withoutLostParents(
+            SortedTree<Dot, LogEntry<E>> joined, List<LogEntry<E>> children, DotCover seen) {
+        SortedTree<Dot, LogEntry<E>> result = joined;
+        for (LogEntry<E> child : children) {
+            LogEntry<E> kept = keepingParents(child, parent -> joined.get(parent) != null || !seen.covers(parent));
+            result = kept == child ? result : result.with(kept.dot(), kept);
         }
-        Dot[] kept = parents.dots().stream().filter(test).toArray(Dot[]::new);
-        if (kept.length < parents.size()) {
-            changed.put(entry.dot(), new LogEntry<>(entry.dot(), entry.time(), entry.item(), DotSet.of(kept)));
+        return result;
+    }
+
+    /* returns the entry itself if all of its parents pass the test */
+    private static <E> LogEntry<E> keepingParents(LogEntry<E> entry, Predicate<Dot> test) {
+        if (entry.parents().isEmpty()) {
+            return entry;
         }
+        List<Dot> kept = new ArrayList<>(entry.parents().dots());
+        return kept.removeIf(test.negate())
+                ? new LogEntry<>(entry.dot(), entry.time(), entry.item(), DotSet.of(kept.toArray(new Dot[0])))
+                : entry;
     }
 
     /** Returns the entries that differ. Keeps those of their parents that both sides have. */
@@ -276,18 +395,17 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             events.replace(of(entry));
             Dot dot = events.next();
             Dot[] parents = entry.parents().dots().stream()
-                    .filter(parent -> entries.containsKey(parent)
-                            && Objects.equals(entries.get(parent), other.entries.get(parent)))
+                    .filter(parent -> get(parent) != null && Objects.equals(get(parent), other.get(parent)))
                     .toArray(Dot[]::new);
             united.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), DotSet.of(parents)));
         }
-        return new LogStore<>(united, false, null);
+        return ofAll(united.values(), false);
     }
 
     /** Replaces this replica's entries that are too late, in the order of their times. Parents that are replaced too are updated. */
     @Override
     public LogStore<E> retimed(Retiming writes) {
-        List<LogEntry<E>> late = entries.values().stream()
+        List<LogEntry<E>> late = entries().stream()
                 .filter(entry -> writes.isDue(entry.dot(), entry.time()))
                 .sorted()
                 .toList();
@@ -300,7 +418,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
                 retimed.put(dot, new LogEntry<>(dot, writes.now(), entry.item(), DotSet.of(parents)));
             }
         }
-        return retimed.isEmpty() ? empty() : new LogStore<>(retimed, false, null);
+        return ofAll(retimed.values(), false);
     }
 
     /**
@@ -311,50 +429,53 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      */
     public LogStore<E> renamed(UnaryOperator<Dot> names) {
         Map<Dot, LogEntry<E>> renamed = new HashMap<>();
-        for (LogEntry<E> entry : entries.values()) {
+        for (LogEntry<E> entry : entries()) {
             Dot dot = names.apply(entry.dot());
             Dot[] parents = entry.parents().dots().stream().map(names).toArray(Dot[]::new);
             renamed.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), DotSet.of(parents)));
         }
-        return new LogStore<>(renamed, partial, null);
+        return ofAll(renamed.values(), partial);
     }
 
     private List<LogEntry<E>> absentFrom(LogStore<E> other) {
-        return entries.values().stream()
+        return entries().stream()
                 .filter(entry -> !entry.equals(other.entries.get(entry.dot())))
                 .toList();
     }
 
     @Override
     public LogStore<E> since(DotCover seen) {
-        Map<Dot, LogEntry<E>> unseen = new HashMap<>();
-        entries.forEach((dot, entry) -> {
-            if (!seen.covers(dot)) {
-                unseen.put(dot, entry);
-            }
-        });
-        return unseen.isEmpty() ? empty() : new LogStore<>(unseen, false, null);
+        return ofAll(select(seen, false), false);
+    }
+
+    @Override
+    public LogStore<E> within(DotCover window) {
+        return ofAll(select(window, true), false);
     }
 
     @Override
     public LogStore<E> addition() {
-        return partial ? this : new LogStore<>(entries, true, null);
+        return partial ? this : grown(entries, false, true);
     }
 
     /** Equal if the entries are equal, whether the stores are partial or not. */
     @Override
     public boolean equals(Object object) {
-        return object instanceof LogStore<?> other && entries.equals(other.entries);
+        return object instanceof LogStore<?> other
+                && size() == other.size()
+                && entries().stream().allMatch(entry -> entry.equals(other.get(entry.dot())));
     }
 
     @Override
     public int hashCode() {
-        return entries.hashCode();
+        return entries().stream()
+                .mapToInt(entry -> entry.dot().hashCode() ^ entry.hashCode())
+                .sum();
     }
 
     @Override
     public String toString() {
-        return entries.values() + (partial ? " (partial)" : "");
+        return entries() + (partial ? " (partial)" : "");
     }
 
     /**
@@ -384,11 +505,9 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
 
         @Override
         public void write(LogStore<E> store, WireOutput out) {
-            List<LogEntry<E>> sorted = new ArrayList<>(store.entries.values());
-            sorted.sort(Comparator.comparing(LogEntry::dot));
             out.writeCount(store.partial ? 1 : 0);
-            out.writeSize(sorted.size());
-            for (LogEntry<E> entry : sorted) {
+            out.writeSize(store.size());
+            for (LogEntry<E> entry : store.entries()) {
                 out.writeDot(entry.dot().replica(), entry.dot().counter());
                 out.writeTimestamp(entry.time());
                 item.write(entry.item(), out);
@@ -401,7 +520,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         @Override
         public LogStore<E> read(WireInput in) {
             boolean partial = in.readFlag();
-            Map<Dot, LogEntry<E>> entries = new HashMap<>();
+            List<LogEntry<E>> entries = new ArrayList<>();
             Dot last = null;
             for (int left = in.readSize(); left > 0; left--) {
                 Dot dot = in.readDot(Dot::new);
@@ -412,9 +531,11 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
                 HybridTimestamp time = in.readTimestamp();
                 E content = item.read(in);
                 DotSet before = parents == null ? DotSet.empty() : parents.read(in);
-                entries.put(dot, new LogEntry<>(dot, time, content, before));
+                entries.add(new LogEntry<>(dot, time, content, before));
             }
-            return entries.isEmpty() && !partial ? empty() : new LogStore<>(entries, partial, null);
+            return entries.isEmpty() && !partial
+                    ? empty()
+                    : new LogStore<>(treeOf(entries), haveParents(entries), partial);
         }
     }
 }

@@ -3,6 +3,7 @@ package org.crdt4j.log;
 
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.JoinScope;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
@@ -34,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  * compensation}, which has the same name at every replica. Events cannot be removed individually; the removal of the ledger removes those
  * that its author had seen.
  *
- * <p>Deltas may arrive in any order, late, repeatedly and with gaps. A restocking, a reservation, and joining the latest event take O(log
- * n); after a late event, the following ones are decided again until nothing changes any more. Joining a whole state takes O(n log n).
- * Units are whole numbers; sums have any size and never overflow. Each event permanently keeps a dot, a time and its units. Nested in a
- * map, each query takes O(n log n). Not thread-safe.
+ * <p>Deltas may arrive in any order, late, repeatedly and with gaps. A restocking, a reservation and joining an event take O(log n), also
+ * nested in a map. A late event takes another O(log n) for each later decision that it changes, which may be all of them. A removal takes
+ * O(n log n), since the remaining events are decided again. Units are whole numbers; sums have any size and never overflow. Each event
+ * permanently keeps a dot, a time and its units. Not thread-safe.
  *
  * <p>Helland, Campbell, "Building on Quicksand", 2009 (memories, guesses and apologies); Terry et al., "Managing Update Conflicts in
  * Bayou", 1995.
@@ -52,8 +53,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
 
     private static final CausalType<Reservations, LogStore<Long>, Change> TYPE =
             new CausalType<>("reservations", LogStore.empty(), Reservations::new, LogStore.format(new UnitsFormat()));
-
-    private @Nullable Decisions decisions;
 
     /**
      * Creates a ledger without stock.
@@ -147,12 +146,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     }
 
     private Decisions decisions() {
-        Decisions known = decisions;
-        if (known == null) {
-            known = Decisions.of(store().entries());
-            decisions = known;
-        }
-        return known;
+        return store().derived(Decisions.DERIVATION);
     }
 
     /**
@@ -253,8 +247,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * @return one for each settled rejected reservation, in order
      */
     public List<Compensation> compensations(HybridTimestamp watermark) {
-        return settled(watermark).stream()
-                .filter(reservation -> !reservation.isAccepted())
+        return decisions().rejectedBefore(watermark).stream()
                 .map(Compensation::of)
                 .toList();
     }
@@ -360,50 +353,43 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
 
     private Causal<LogStore<Long>> enter(long units, HybridTimestamp time) {
         Objects.requireNonNull(time, "time");
-        Decisions known = decisions();
+        LogStore<Long> before = store();
         Dot dot = replicaContext().nextDot();
         LogEntry<Long> entry = new LogEntry<>(dot, time, units, DotSet.empty());
-        Causal<LogStore<Long>> delta = commit(store().put(entry, owner()), LogStore.of(entry), CausalContext.of(dot));
-        add(known, List.of(entry));
+        Causal<LogStore<Long>> delta =
+                commit(before.with(entry, Decisions.DERIVATION), LogStore.of(entry), CausalContext.of(dot));
+        if (isObserved()) {
+            report(change(before, store()));
+        }
         return delta;
     }
 
-    private void add(Decisions known, List<LogEntry<Long>> entries) {
-        BigInteger before = known.available();
-        Decisions.Difference difference = known.addAll(entries);
-        if (isObserved()) {
-            Change change = new Change(before, known.available(), difference.made(), difference.changed(), List.of());
-            report(change.isEmpty() ? null : change);
-        }
-    }
-
     @Override
-    protected void emptied() {
-        decisions = null;
-    }
-
-    @Override
-    protected LogStore<Long> join(LogStore<Long> mine, LogStore<Long> theirs, JoinScope scope) {
-        Decisions known = isObserved() ? decisions() : decisions;
-        LogStore.Merge<Long> merge = mine.merge(theirs, scope);
-        if (known == null) {
-            return merge.store();
-        }
-        if (!merge.isMoreThanAdded() && !known.isWorthRebuilding(merge.added())) {
-            add(known, merge.added());
-        } else if (isObserved()) {
-            Decisions rebuilt = Decisions.of(merge.store().entries());
-            decisions = rebuilt;
-            report(change(known, rebuilt));
-        } else {
-            decisions = null;
-        }
-        return merge.store();
+    public void forEachChangedDot(LogStore<Long> before, LogStore<Long> after, DotConsumer gone, DotConsumer added) {
+        before.forEachChangedDot(after, gone, added);
     }
 
     @Override
     public @Nullable Change change(LogStore<Long> before, LogStore<Long> after) {
-        return change(Decisions.of(before.entries()), Decisions.of(after.entries()));
+        Decisions was = before.derived(Decisions.DERIVATION);
+        Decisions is = after.derived(Decisions.DERIVATION);
+        List<LogEntry<Long>> added = after.addedSince(before);
+        if (added == null) {
+            return change(was, is);
+        }
+        List<Reservation> changed = new ArrayList<>();
+        was.forEachReversedBy(added, event -> {
+            if (before.get(event.dot()) != null) {
+                changed.add(is.find(event));
+            }
+        });
+        List<Reservation> made = added.stream()
+                .filter(event -> event.item() < 0)
+                .map(is::find)
+                .sorted()
+                .toList();
+        Change change = new Change(was.available(), is.available(), made, changed, List.of());
+        return change.isEmpty() ? null : change;
     }
 
     private static @Nullable Change change(Decisions before, Decisions after) {
@@ -429,9 +415,8 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
     @Override
     public void checkInvariants() {
         super.checkInvariants();
-        Decisions rebuilt = Decisions.of(store().entries());
-        if (!rebuilt.stocks().equals(decisions().stocks())
-                || !rebuilt.reservations().equals(value().reservations())) {
+        Decisions rebuilt = store().derivedAgain(Decisions.DERIVATION);
+        if (!rebuilt.available().equals(available()) || !rebuilt.reservations().equals(value().reservations())) {
             throw new IllegalStateException("decided are " + value() + ", but should be " + rebuilt.reservations());
         }
     }

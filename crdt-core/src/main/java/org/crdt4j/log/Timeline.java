@@ -1,26 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.log;
 
-import java.util.AbstractList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Queue;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.internal.BinarySearch;
+import org.crdt4j.internal.SortedTree;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The order of the entries of a log, and the entries that still wait. The next entry is always the smallest one, by time and dot, of those
- * whose parents precede.
+ * whose parents precede. Immutable; versions share most of their memory.
  */
 final class Timeline<E> {
 
@@ -39,161 +38,251 @@ final class Timeline<E> {
      * Two nodes are compared where their paths to the root separate. Jump pointers make that O(log depth) (Myers, "An applicative
      * random-access stack", 1983). Otherwise a chain of answers, each dated before the post that it answers, would take quadratic time. */
 
-    private static final int FEW = 1_000;
+    private static final Timeline<?> EMPTY = new Timeline<>();
 
-    private final Node<E> root = new Node<>();
-    private final List<Node<E>> order = new ArrayList<>();
-    private final Map<Dot, Node<E>> visible = new HashMap<>();
-    private final Map<Dot, Waiting<E>> waiting = new HashMap<>();
-    private final Map<Dot, List<Waiting<E>>> awaited = new HashMap<>();
-    private final NavigableSet<Dot> frontier = new TreeSet<>();
-
-    private static final class Waiting<E> {
-
-        private final LogEntry<E> entry;
-        private int parents;
-
-        Waiting(LogEntry<E> entry, int parents) {
-            this.entry = entry;
-            this.parents = parents;
+    private static final Derivation<Object, Timeline<Object>> DERIVATION = new Derivation<>() {
+        @Override
+        @SuppressWarnings("unchecked") // it has no items
+        public Timeline<Object> empty() {
+            return (Timeline<Object>) EMPTY;
         }
-    }
 
-    static <E> Timeline<E> of(Collection<LogEntry<E>> entries) {
-        Timeline<E> timeline = new Timeline<>();
-        timeline.addSorted(entries);
-        return timeline;
-    }
-
-    /** Returns whether rebuilding the order is cheaper than adding these entries one by one. */
-    boolean isWorthRebuilding(List<LogEntry<E>> entries) {
-        return entries.size() > FEW
-                && !order.isEmpty()
-                && entries.stream().anyMatch(entry -> entry.compareTo(latest()) < 0);
-    }
-
-    /** Adds entries that are not here yet, and returns those that became visible, in their order. */
-    List<LogEntry<E>> addSorted(Collection<LogEntry<E>> entries) {
-        List<LogEntry<E>> sorted = new ArrayList<>(entries);
-        sorted.sort(null);
-        List<Node<E>> shown = new ArrayList<>();
-        sorted.forEach(entry -> add(entry, shown));
-        shown.sort(Node::compareTo);
-        return shown.stream().map(Node::entry).toList();
-    }
-
-    private void add(LogEntry<E> entry, List<Node<E>> shown) {
-        List<Dot> parents = entry.parents().dots();
-        int open = 0;
-        for (Dot parent : parents) {
-            open += visible.containsKey(parent) ? 0 : 1;
+        @Override
+        public Timeline<Object> plus(
+                Timeline<Object> before, List<LogEntry<Object>> added, SortedTree<Dot, LogEntry<Object>> all) {
+            return new Timeline<>(new Growth<>(before, added), all);
         }
-        if (open == 0) {
-            show(entry, shown);
-            return;
+    };
+
+    private final Node<E> root;
+
+    /* visible or waiting */
+    private final SortedTree<Dot, LogEntry<E>> entries;
+
+    private final SortedTree<Node<E>, LogEntry<E>> order;
+
+    /* The visible entries that are not directly below the root. The node of any other one is found in `order`. */
+    private final SortedTree<Dot, Node<E>> deep;
+
+    /* the visible entries that are not the parent of another visible one */
+    private final SortedTree<Dot, Node<E>> frontier;
+
+    private final SortedTree<Dot, Waiting<E>> waiting;
+
+    /* the waiting entries, under each of their parents that is not visible */
+    private final SortedTree<Dot, Children> awaited;
+
+    /* the awaited entries that have not arrived */
+    private final SortedTree<Dot, Dot> missing;
+
+    /** An entry with the number of its parents that are not visible. */
+    private record Waiting<E>(LogEntry<E> entry, int parents) {}
+
+    private record Children(Dot first, @Nullable Children rest) {}
+
+    private Timeline() {
+        root = new Node<>();
+        entries = SortedTree.empty();
+        order = SortedTree.empty();
+        deep = SortedTree.empty();
+        frontier = SortedTree.empty();
+        waiting = SortedTree.empty();
+        awaited = SortedTree.empty();
+        missing = SortedTree.empty();
+    }
+
+    private Timeline(Growth<E> growth, SortedTree<Dot, LogEntry<E>> all) {
+        root = growth.before.root;
+        entries = all;
+        order = growth.order();
+        deep = growth.deep;
+        frontier = growth.frontier;
+        waiting = growth.waiting;
+        awaited = growth.awaited;
+        missing = growth.missing(all);
+    }
+
+    @SuppressWarnings("unchecked") // it does not look at the items
+    static <E> Derivation<E, Timeline<E>> derivation() {
+        return (Derivation<E, Timeline<E>>) (Derivation<?, ?>) DERIVATION;
+    }
+
+    /** The parts of a timeline while entries are added to it. */
+    private static final class Growth<E> {
+
+        private final Timeline<E> before;
+        private final List<LogEntry<E>> added;
+        private final Map<Dot, Node<E>> shown = new HashMap<>(2);
+        private final List<Node<E>> nodes = new ArrayList<>(1);
+        private SortedTree<Dot, Node<E>> deep;
+        private SortedTree<Dot, Node<E>> frontier;
+        private SortedTree<Dot, Waiting<E>> waiting;
+        private SortedTree<Dot, Children> awaited;
+
+        Growth(Timeline<E> before, List<LogEntry<E>> entries) {
+            this.before = before;
+            deep = before.deep;
+            frontier = before.frontier;
+            waiting = before.waiting;
+            awaited = before.awaited;
+            added = new ArrayList<>(entries);
+            added.sort(null); // so that few entries have to wait
+            added.forEach(this::add);
         }
-        Waiting<E> waiter = new Waiting<>(entry, open);
-        waiting.put(entry.dot(), waiter);
-        for (Dot parent : parents) {
-            if (!visible.containsKey(parent)) {
-                awaited.computeIfAbsent(parent, dot -> new ArrayList<>()).add(waiter);
+
+        private void add(LogEntry<E> entry) {
+            int open = 0;
+            for (Dot parent : entry.parents().dots()) {
+                if (!shown.containsKey(parent) && !before.isVisible(parent)) {
+                    awaited = awaited.with(parent, new Children(entry.dot(), awaited.get(parent)));
+                    open++;
+                }
+            }
+            if (open > 0) {
+                waiting = waiting.with(entry.dot(), new Waiting<>(entry, open));
+                return;
+            }
+            int next = nodes.size();
+            place(entry);
+            while (next < nodes.size()) {
+                release(nodes.get(next++).entry().dot());
             }
         }
-    }
 
-    /* also shows the entries that waited only for this one */
-    private void show(LogEntry<E> first, List<Node<E>> shown) {
-        Queue<LogEntry<E>> ready = new ArrayDeque<>(List.of(first));
-        for (LogEntry<E> entry = ready.poll(); entry != null; entry = ready.poll()) {
-            shown.add(place(entry));
-            List<Waiting<E>> waiters = awaited.remove(entry.dot());
-            for (Waiting<E> waiter : waiters == null ? List.<Waiting<E>>of() : waiters) {
-                if (--waiter.parents == 0) {
-                    waiting.remove(waiter.entry.dot());
-                    ready.add(waiter.entry);
+        /* places the entries that waited only for this one */
+        private void release(Dot parent) {
+            Children children = awaited.get(parent);
+            awaited = awaited.without(parent);
+            for (; children != null; children = children.rest) {
+                Waiting<E> child = Objects.requireNonNull(waiting.get(children.first));
+                if (child.parents > 1) {
+                    waiting = waiting.with(children.first, new Waiting<>(child.entry, child.parents - 1));
+                } else {
+                    waiting = waiting.without(children.first);
+                    place(child.entry);
                 }
             }
         }
-    }
 
-    private Node<E> place(LogEntry<E> entry) {
-        Node<E> above = root;
-        for (Dot parent : entry.parents().dots()) {
-            Node<E> candidate = nodeOf(parent);
-            above = candidate.compareTo(above) > 0 ? candidate : above;
-            frontier.remove(parent);
+        private void place(LogEntry<E> entry) {
+            Node<E> above = before.root;
+            for (Dot parent : entry.parents().dots()) {
+                Node<E> fresh = shown.get(parent);
+                Node<E> candidate = fresh != null ? fresh : before.nodeOf(parent);
+                above = candidate.compareTo(above) > 0 ? candidate : above;
+                frontier = frontier.without(parent);
+            }
+            Node<E> node = new Node<>(entry, above.nearestGreater(entry));
+            shown.put(entry.dot(), node);
+            nodes.add(node);
+            frontier = frontier.with(entry.dot(), node);
+            deep = node.top() == node ? deep : deep.with(entry.dot(), node);
         }
-        Node<E> node = new Node<>(entry, above.nearestGreater(entry));
-        boolean isLast = order.isEmpty() || order.get(order.size() - 1).compareTo(node) < 0;
-        order.add(isLast ? order.size() : -1 - indexOf(node), node);
-        visible.put(entry.dot(), node);
-        frontier.add(entry.dot());
-        return node;
+
+        SortedTree<Node<E>, LogEntry<E>> order() {
+            nodes.sort(null);
+            if (before.order.isEmpty()) {
+                return SortedTree.ofSorted(Comparator.<Node<E>>naturalOrder(), nodes, node -> node, Node::entry);
+            }
+            SortedTree<Node<E>, LogEntry<E>> order = before.order;
+            for (Node<E> node : nodes) {
+                order = order.with(node, node.entry());
+            }
+            return order;
+        }
+
+        SortedTree<Dot, Dot> missing(SortedTree<Dot, LogEntry<E>> all) {
+            SortedTree<Dot, Dot> missing = before.missing;
+            for (LogEntry<E> entry : added) {
+                missing = missing.without(entry.dot());
+                if (!shown.containsKey(entry.dot())) {
+                    for (Dot parent : entry.parents().dots()) {
+                        missing = all.get(parent) == null ? missing.with(parent, parent) : missing;
+                    }
+                }
+            }
+            return missing;
+        }
     }
 
+    /* returns the node of a visible entry */
     private Node<E> nodeOf(Dot dot) {
-        Node<E> node = visible.get(dot);
-        if (node == null) {
-            throw new IllegalStateException(dot + " is not visible");
-        }
-        return node;
-    }
-
-    /* returns the index, or -(insertion point) - 1 */
-    private int indexOf(Node<E> node) {
-        return Collections.binarySearch(order, node);
+        Node<E> newest = frontier.get(dot);
+        Node<E> node = newest != null ? newest : deep.get(dot);
+        return node != null
+                ? node
+                : order.keyAt(order.indexOf(new Node<>(Objects.requireNonNull(entries.get(dot)), root)));
     }
 
     boolean isVisible(Dot dot) {
-        return visible.containsKey(dot);
+        return frontier.get(dot) != null || (entries.get(dot) != null && waiting.get(dot) == null);
     }
 
     /** Returns the position of a visible entry. */
     int positionOf(Dot dot) {
-        return indexOf(nodeOf(dot));
+        return order.indexOf(nodeOf(dot));
     }
 
-    /** Returns the greatest visible entry, which need not be the last one. There must be at least one. */
-    LogEntry<E> latest() {
-        return order.get(order.size() - 1).top().entry();
+    /** Returns the greatest time of a visible entry, which need not be the last one; {@link HybridTimestamp#ZERO} if there is none. */
+    HybridTimestamp latest() {
+        return order.isEmpty() ? HybridTimestamp.ZERO : rankTime(order.keyAt(order.size() - 1));
+    }
+
+    private HybridTimestamp rankTime(Node<E> node) {
+        return node.top().entry().time();
     }
 
     /** Returns the visible entries that are not the parent of another one. */
-    NavigableSet<Dot> frontier() {
-        return frontier;
+    DotSet frontier() {
+        Dot[] dots = new Dot[frontier.size()];
+        Arrays.setAll(dots, frontier::keyAt);
+        return DotSet.of(dots);
     }
 
-    /** Returns the visible entries as a live view. */
-    List<LogEntry<E>> entries() {
-        return new AbstractList<>() {
-            @Override
-            public LogEntry<E> get(int index) {
-                return order.get(index).entry();
-            }
+    /** Returns the visible entries, as the values of a tree. */
+    SortedTree<?, LogEntry<E>> order() {
+        return order;
+    }
 
-            @Override
-            public int size() {
-                return order.size();
-            }
-        };
+    /** Returns the visible entries. */
+    List<LogEntry<E>> entries() {
+        return TreeValues.of(order);
     }
 
     /** Returns the number of leading entries that are earlier than a time, together with all their ancestors. */
     int countBefore(HybridTimestamp time) {
         return BinarySearch.countLeading(
-                order, placed -> placed.top().entry().time().compareTo(time) < 0);
+                entries(), entry -> rankTime(nodeOf(entry.dot())).compareTo(time) < 0);
     }
 
     /** Returns the waiting entries, by time and dot. */
     List<LogEntry<E>> waiting() {
-        return waiting.values().stream().map(waiter -> waiter.entry).sorted().toList();
+        return TreeValues.of(waiting).stream().map(Waiting::entry).sorted().toList();
     }
 
-    /** Returns the missing parents of the waiting entries. */
-    NavigableSet<Dot> missing() {
-        NavigableSet<Dot> missing = new TreeSet<>(awaited.keySet());
-        missing.removeAll(waiting.keySet());
-        return missing;
+    /** Returns the missing parents of the waiting entries, ascending. */
+    List<Dot> missing() {
+        return TreeValues.of(missing);
+    }
+
+    /** Passes on the entries that are visible only here, and those that are visible only in a later version. */
+    void forEachDifference(Timeline<E> later, Consumer<Dot> gone, Consumer<Dot> shown) {
+        Consumer<Dot> compare = dot -> {
+            boolean wasVisible = isVisible(dot);
+            if (wasVisible != later.isVisible(dot)) {
+                (wasVisible ? gone : shown).accept(dot);
+            }
+        };
+        entries.forEachDifference(later.entries, (dot, before, after) -> {
+            if (before == null || after == null) {
+                compare.accept(dot);
+            }
+        });
+        waiting.forEachDifference(later.waiting, (dot, before, after) -> {
+            if (entries.get(dot) != null && later.entries.get(dot) != null) {
+                compare.accept(dot);
+            }
+        });
     }
 
     /** The place of a visible entry in the tree. */
@@ -257,10 +346,13 @@ final class Timeline<E> {
 
         @Override
         public int compareTo(Node<E> other) {
+            if (depth == 1 && other.depth == 1) {
+                return entry().compareTo(other.entry());
+            }
             int common = Math.min(depth, other.depth);
             Node<E> mine = atDepth(common);
             Node<E> theirs = other.atDepth(common);
-            if (mine == theirs) {
+            if (mine.entry == theirs.entry) { // not the nodes: nodeOf searches with a copy of one
                 return Integer.compare(depth, other.depth);
             }
             while (mine.up != theirs.up) {

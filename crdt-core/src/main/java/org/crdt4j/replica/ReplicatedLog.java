@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -137,7 +138,7 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Returns the items of the currently visible posts.
      *
-     * @return an immutable copy, in order
+     * @return an immutable snapshot, in order, taken in O(1)
      */
     public List<E> snapshot() {
         return current();
@@ -157,10 +158,10 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Returns the currently visible posts, with their names, times and parents.
      *
-     * @return an immutable copy, in order
+     * @return an immutable snapshot, in order, taken in O(1)
      */
     public List<LogEntry<E>> entries() {
-        return object.ask(log -> List.copyOf(log.entries()));
+        return object.ask(log -> Collections.unmodifiableList(log.entries().subList(0, log.size())));
     }
 
     /**

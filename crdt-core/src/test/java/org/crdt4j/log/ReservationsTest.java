@@ -290,8 +290,10 @@ class ReservationsTest {
         dublin.restock(3, at(1));
         dublin.reserve(5, at(2));
         dublin.reserve(2, at(3));
-        assertEquals(
-                List.of(BigInteger.valueOf(3), BigInteger.valueOf(3), BigInteger.ONE),
-                Decisions.of(dublin.state().store().entries()).stocks());
+        dublin.restock(1, at(9));
+        Decisions decisions = dublin.state().store().derived(Decisions.DERIVATION);
+        assertEquals(BigInteger.valueOf(3), decisions.stockAt(HybridTimestamp.of(1, 1)));
+        assertEquals(BigInteger.valueOf(3), decisions.stockAt(HybridTimestamp.of(2, 1)));
+        assertEquals(BigInteger.ONE, decisions.stockAt(HybridTimestamp.of(3, 1)));
     }
 }
