@@ -2,7 +2,6 @@
 package org.crdt4j.map;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +14,8 @@ import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
@@ -42,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * visible for the rest of the lease, and an active owner has that long to renew.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting, renewing, removing, and joining a delta of one key take O(log
- * n); {@link #expire} takes O(log n) for each entry that expires; joining a whole state takes O(keys of both). An expired entry stays in
- * the state until it is removed, see {@link #removeExpired}. A removed entry stays as a tombstone until {@link #compact} is called with a
+ * n); {@link #expire} and {@link #removeExpired} take O(log n) for each expired entry; joining a whole state takes O(keys of both). An
+ * expired entry stays in the state until it is removed. A removed entry stays as a tombstone until {@link #compact} is called with a
  * version that shows that every replica has seen it. Inside an observed-remove map nothing expires, since only a live object tracks its
  * leases. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
@@ -59,7 +60,8 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      * queue until their deadline, or until they are more than half of it. Deadlines are compared by their difference, since the clock's
      * numbers may overflow.
      *
-     * If an object is created over an existing store, its entries are not watched until the first expire(). */
+     * If an object is created over an existing store, the leases of its entries begin with the first expire(). They are only watched once the
+     * shortest of them may have run out, so the copy in a transaction and the child of a map need not visit them. */
 
     private static final int FEW = 64;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -78,6 +80,16 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     private final PriorityQueue<Watch<K>> queue =
             new PriorityQueue<>((one, other) -> Long.signum(one.deadline - other.deadline));
     private boolean allWatched;
+
+    /* not null from the first expire() of an object over an existing store until its entries are watched */
+    private @Nullable Unwatched<K, V> unwatched;
+
+    /* The keys whose newest write has expired, with that write. Unlike the watches, this can be counted and shared with snapshots. */
+    private DotMap<K, DotSet> hidden = DotMap.empty();
+    private @Nullable Owner hiddenOwner;
+
+    /* the entries whose leases began at one time */
+    private record Unwatched<K, V>(DotMap<K, DotFun<Stamped<Leased<V>>>> entries, long sinceNanos) {}
 
     /* the time when an entry expires, unless a newer write of its key arrives */
     private static final class Watch<K> {
@@ -134,23 +146,43 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         return shown(key, store().get(key));
     }
 
-    /**
-     * Returns the number of keys. Takes O(keys).
-     *
-     * @return the number of keys with a value that has not expired here
-     */
+    /** {@return the number of keys with a value that has not expired here} */
     public int size() {
-        return (int) store().entries().stream()
-                .filter(entry -> shown(entry.getKey(), entry.getValue()).isPresent())
-                .count();
+        return present() - hidden.size();
     }
 
-    /** Returns the entries that have not expired here. Takes O(keys). */
+    /** Returns the entries that have not expired here by now, in O(1). */
     @Override
     public Map<K, V> value() {
-        Map<K, V> entries = new HashMap<>();
-        store().forEach((key, writes) -> shown(key, writes).ifPresent(value -> entries.put(key, value)));
-        return Collections.unmodifiableMap(entries);
+        int size = size();
+        DotMap<K, DotSet> expired = frozenHidden();
+        return frozenStore()
+                .asMap(
+                        (key, writes) -> expired.containsKey(key)
+                                ? null
+                                : LastWriterWins.value(writes)
+                                        .map(Leased::value)
+                                        .orElse(null),
+                        () -> size);
+    }
+
+    private DotMap<K, DotSet> frozenHidden() {
+        hiddenOwner = null;
+        return hidden;
+    }
+
+    /* an empty set of writes shows the key again */
+    private void hide(K key, DotSet write) {
+        if (hiddenOwner == null) {
+            hiddenOwner = new Owner();
+        }
+        hidden = hidden.put(key, write, hiddenOwner);
+    }
+
+    /* The watches stay until the next expire(): the report of the removal needs them to leave out the expired entries. */
+    @Override
+    protected void emptied() {
+        hidden = DotMap.empty();
     }
 
     private Optional<V> shown(Object key, @Nullable DotFun<Stamped<Leased<V>>> writes) {
@@ -165,7 +197,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                 && watch.expired
                 && writes != null
                 && !writes.isEmpty()
-                && watch.write.equals(writes.dot(LastWriterWins.newest(writes)));
+                && watch.write.equals(newest(writes));
     }
 
     /**
@@ -216,13 +248,9 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      * @return the delta, empty if no entry has expired
      */
     public Causal<DotMap<K, DotFun<Stamped<Leased<V>>>>> removeExpired() {
-        List<K> expired = new ArrayList<>();
-        for (Watch<K> watch : watches.values()) {
-            if (isExpired(watch.key, store().get(watch.key))) {
-                expired.add(watch.key);
-            }
-        }
-        watches.keySet().removeAll(expired);
+        List<K> expired = List.copyOf(hidden.keys());
+        expired.forEach(watches::remove);
+        hidden = DotMap.empty();
         return inOneDelta(() -> expired.forEach(this::removeSeen));
     }
 
@@ -249,24 +277,43 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     private void watch(K key, @Nullable DotFun<Stamped<Leased<V>>> writes) {
         Optional<Leased<V>> present = LastWriterWins.value(writes);
         if (writes == null || present.isEmpty()) {
-            watches.remove(key);
+            unhide(key, watches.remove(key));
             return;
         }
-        Dot write = writes.dot(LastWriterWins.newest(writes));
+        Dot write = newest(writes);
         Watch<K> known = watches.get(key);
         if (known == null || !known.write.equals(write)) {
             long lease = present.get().leaseMillis() * NANOS_PER_MILLI;
-            Watch<K> begun = new Watch<>(key, write, replicaContext().monotonicNanos() + lease);
-            watches.put(key, begun);
+            Watch<K> begun = new Watch<>(key, write, beginOfLease(key, write) + lease);
+            unhide(key, watches.put(key, begun));
             queue.add(begun);
             dropOutdated();
         }
     }
 
+    private static <V> Dot newest(DotFun<Stamped<Leased<V>>> writes) {
+        return writes.dot(LastWriterWins.newest(writes));
+    }
+
+    private long beginOfLease(K key, Dot write) {
+        if (unwatched != null) {
+            DotFun<Stamped<Leased<V>>> writes = unwatched.entries.get(key);
+            if (writes != null && newest(writes).equals(write)) {
+                return unwatched.sinceNanos;
+            }
+        }
+        return replicaContext().monotonicNanos();
+    }
+
+    private void unhide(K key, @Nullable Watch<K> ended) {
+        if (ended != null && ended.expired) {
+            hide(key, DotSet.empty());
+        }
+    }
+
     private void dropOutdated() {
         if (queue.size() > 2 * watches.size() + FEW) {
-            queue.clear();
-            watches.values().stream().filter(watch -> !watch.expired).forEach(queue::add);
+            queue.removeIf(watch -> watches.get(watch.key) != watch);
         }
     }
 
@@ -276,8 +323,8 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      * @return the keys whose entries have expired since the previous call
      */
     public Set<K> expire() {
-        watchAll();
         long now = replicaContext().monotonicNanos();
+        watchAll(now);
         Set<K> gone = new HashSet<>();
         RegisterChange.Collector<K, V> changes = new RegisterChange.Collector<>();
         for (Watch<K> next = queue.peek(); next != null && next.deadline - now <= 0; next = queue.peek()) {
@@ -288,6 +335,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                 next.expired = true;
                 if (was.isPresent() && isExpired(next.key, writes)) {
                     gone.add(next.key);
+                    hide(next.key, DotSet.of(next.write));
                     changes.put(next.key, RegisterChange.between(was, Optional.empty(), List.of()));
                 }
             }
@@ -297,14 +345,36 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     }
 
     /* also drops the watches of keys that an observed remove has taken away */
-    private void watchAll() {
-        if (!allWatched) {
-            allWatched = true;
+    private void watchAll(long now) {
+        if (!allWatched && unwatched == null) {
+            unwatched = new Unwatched<>(frozenStore(), now);
+        } else if (unwatched != null
+                && now - unwatched.sinceNanos >= shortestLease(unwatched.entries) * NANOS_PER_MILLI) {
             store().forEach(this::watch);
+            unwatched = null;
+            allWatched = true;
         }
         if (watches.size() > store().size()) {
             watches.keySet().retainAll(store().keys());
         }
+    }
+
+    /* Returns a lower bound in milliseconds: it may be the lease of an entry that only another version of the store has. */
+    private static <K, V> long shortestLease(DotMap<K, DotFun<Stamped<Leased<V>>>> snapshot) {
+        return snapshot.<Long>derived(
+                ExpiringMap.class,
+                all -> shortestLease(Leased.MAX_LEASE.toMillis(), DotMap.empty(), all),
+                (known, other) -> shortestLease(known, other, snapshot));
+    }
+
+    private static <K, V> long shortestLease(
+            long known, DotMap<K, DotFun<Stamped<Leased<V>>>> other, DotMap<K, DotFun<Stamped<Leased<V>>>> snapshot) {
+        long[] shortest = {known};
+        other.forEachDifference(
+                snapshot,
+                (key, before, after) -> LastWriterWins.value(after)
+                        .ifPresent(leased -> shortest[0] = Math.min(shortest[0], leased.leaseMillis())));
+        return shortest[0];
     }
 
     /* A write that has just become the newest is not watched yet, so it is visible. */
@@ -351,10 +421,16 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         store().forEach((key, writes) -> {
             boolean isPresent = LastWriterWins.value(writes).isPresent();
             Watch<K> watch = watches.get(key);
-            boolean isWatched = watch != null && watch.write.equals(writes.dot(LastWriterWins.newest(writes)));
+            boolean isWatched = watch != null && watch.write.equals(newest(writes));
             if (allWatched && isPresent != isWatched) {
                 throw new IllegalStateException("the entry of " + key + " is watched: " + isWatched);
             }
         });
+        long shown = store().entries().stream()
+                .filter(entry -> shown(entry.getKey(), entry.getValue()).isPresent())
+                .count();
+        if (shown != size()) {
+            throw new IllegalStateException("size is " + size() + ", but " + shown + " entries have not expired");
+        }
     }
 }

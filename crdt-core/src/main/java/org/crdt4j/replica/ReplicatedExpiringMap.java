@@ -128,7 +128,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     /**
      * Returns the current entries that have not expired here.
      *
-     * @return an immutable copy
+     * @return an immutable snapshot, taken in O(1)
      */
     public Map<K, V> snapshot() {
         return current();
