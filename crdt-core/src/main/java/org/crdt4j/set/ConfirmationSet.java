@@ -2,7 +2,6 @@
 package org.crdt4j.set;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * different participants are independent: the set is confirmed when one of them is satisfied. If all of them were required, a late seal
  * could revoke a confirmed state.
  *
- * <p>Deltas may arrive in any order, late and repeatedly; joining later states loses nothing. All operations take O(participants). The
- * state is the participants and the confirmations. Participants need {@code equals} and {@code hashCode} and must be immutable. Not
- * thread-safe.
+ * <p>Deltas may arrive in any order, late and repeatedly; joining later states loses nothing. A confirmation takes O(log n), a seal
+ * O(n log n), and reading O(1). The state is the participants and the confirmations. Participants need {@code equals} and {@code hashCode}
+ * and must be immutable. Not thread-safe.
  *
  * <p>Kuper, Newton, "LVars: Lattice-based Data Structures for Deterministic Parallelism", 2013 (threshold reads); Conway et al., "Logic and
  * Lattices for Distributed Programming", 2012.
@@ -56,16 +55,12 @@ public final class ConfirmationSet<P>
      * @param replicaContext the context of its replica; not used
      */
     public ConfirmationSet(ReplicaContext replicaContext) {
-        this(ConfirmationSet.<P>lattice());
+        this(Progress.<P>lattice());
     }
 
     private ConfirmationSet(Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> lattice) {
         super(new LatticeValue<>(lattice.bottom(), lattice));
         this.lattice = lattice;
-    }
-
-    private static <P> Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> lattice() {
-        return Lattice.product(Lattice.mapOf(Lattice.minOf()), Lattice.union());
     }
 
     /**
@@ -80,7 +75,7 @@ public final class ConfirmationSet<P>
                             LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>>,
                             ValueChange<Confirmation<P>>>
                     type() {
-        Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> lattice = lattice();
+        Lattice<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> lattice = Progress.lattice();
         return new LatticeType<>(
                 "confirmation-set",
                 new LatticeValue<>(lattice.bottom(), lattice),
@@ -112,17 +107,7 @@ public final class ConfirmationSet<P>
     }
 
     private static <P> Confirmation<P> confirmation(LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> state) {
-        Map<Set<P>, Optional<Integer>> seals = state.value().first();
-        Set<P> confirmed = state.value().second();
-        boolean enough = false;
-        Set<P> outstanding = new HashSet<>();
-        for (Map.Entry<Set<P>, Optional<Integer>> seal : seals.entrySet()) {
-            Set<P> missing = new HashSet<>(seal.getKey());
-            missing.removeAll(confirmed);
-            enough |= seal.getKey().size() - missing.size() >= seal.getValue().orElse(Integer.MAX_VALUE);
-            outstanding.addAll(missing);
-        }
-        return new Confirmation<>(enough, !seals.isEmpty(), confirmed, outstanding);
+        return Progress.of(state.value()).confirmation();
     }
 
     /**
@@ -131,7 +116,7 @@ public final class ConfirmationSet<P>
      * @return whether this replica knows enough confirmations
      */
     public boolean isConfirmed() {
-        return value().isConfirmed();
+        return Progress.of(state().value()).isConfirmed();
     }
 
     /**

@@ -8,18 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Confirmation;
 import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.LatticeVariable;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 
 class ConfirmationSetTest {
@@ -154,6 +160,42 @@ class ConfirmationSetTest {
                     Codec.standard().encode(forged, new LatticeValue<>(new Lattice.Both<>(seals, Set.of()), lattice));
             assertThrows(
                     CorruptDataException.class, () -> Codec.standard().decode(ConfirmationSet.<String>type(), message));
+        }
+    }
+
+    @Test
+    void everyState_showsWhatItsSealsAndConfirmationsLeadTo_alsoLater() {
+        for (int seed = 0; seed < Scale.of(40); seed++) {
+            Random random = new Random(seed);
+            ConfirmationSet<String> set = set(1);
+            Map<Set<String>, Integer> seals = new HashMap<>();
+            Set<String> confirmed = new HashSet<>();
+            List<Confirmation<String>> expected = new ArrayList<>();
+            List<ConfirmationSet<String>> copies = new ArrayList<>();
+            for (int step = 0; step < 30; step++) {
+                if (random.nextInt(8) == 0) {
+                    Set<String> sealed =
+                            random.ints(6, 0, 8).mapToObj(id -> "p" + id).collect(Collectors.toSet());
+                    int required = 1 + random.nextInt(sealed.size());
+                    seals.merge(sealed, required, Math::min);
+                    set.join(set(2).seal(sealed, required));
+                } else {
+                    String participant = "p" + random.nextInt(20);
+                    assertEquals(confirmed.add(participant), set.join(set(2).confirm(participant)), "seed " + seed);
+                }
+                Set<String> outstanding = new HashSet<>();
+                seals.keySet().forEach(outstanding::addAll);
+                outstanding.removeAll(confirmed);
+                boolean isEnough = seals.entrySet().stream()
+                        .anyMatch(seal -> seal.getKey().stream()
+                                        .filter(confirmed::contains)
+                                        .count()
+                                >= seal.getValue());
+                expected.add(new Confirmation<>(isEnough, !seals.isEmpty(), confirmed, outstanding));
+                copies.add(set(3));
+                copies.get(step).join(set.state());
+            }
+            assertEquals(expected, copies.stream().map(ConfirmationSet::value).toList(), "seed " + seed);
         }
     }
 }
