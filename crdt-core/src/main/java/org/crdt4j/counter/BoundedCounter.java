@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.LatticeCrdt;
@@ -29,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * that has lost its state must not continue under its old identity.
  *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one of the same kind. If a decrement
- * arrives before the increment or transfer that it relies on, the value shows 0 until that has arrived. Each change takes O(log n) and
- * copies the state, which has one number for each replica that counted and one for each pair of replicas with a transfer; the value and the
- * rights take O(state). The total that one replica increments, transfers to one other replica, or decrements must fit into a {@code long};
- * sums over replicas may exceed it. Not thread-safe.
+ * arrives before the increment or transfer that it relies on, the value shows 0 until that has arrived. The state has one number for each
+ * replica that counted and one for each pair of replicas with a transfer. A change, the value and the replica's own rights take O(log
+ * state); {@link #rights} and {@link #richest} take O(replicas). The total that one replica increments, transfers to one other replica, or
+ * decrements must fit into a {@code long}; sums over replicas may exceed it. Not thread-safe.
  *
  * <p>Balegas et al., "Extending Eventually Consistent Cloud Databases for Enforcing Numeric Invariants", 2015.
  */
@@ -96,7 +95,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      * @return its rights
      */
     public BigInteger ownRights() {
-        return rights().getOrDefault(replica, BigInteger.ZERO);
+        return state().balanceOf(replica).max(BigInteger.ZERO);
     }
 
     /**
@@ -105,7 +104,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      * @return the rights of each replica that has any, or had any
      */
     public Map<ReplicaId, BigInteger> rights() {
-        Map<ReplicaId, BigInteger> rights = new TreeMap<>(state().balances());
+        Map<ReplicaId, BigInteger> rights = state().balances();
         rights.replaceAll((owner, balance) -> balance.max(BigInteger.ZERO));
         return Collections.unmodifiableMap(rights);
     }
@@ -229,7 +228,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
 
     @Override
     public void checkInvariants() {
-        BigInteger own = state().balances().getOrDefault(replica, BigInteger.ZERO);
+        BigInteger own = state().balanceOf(replica);
         if (own.signum() < 0) {
             throw new IllegalStateException(replica + " has used " + own.negate() + " more rights than it ever had");
         }

@@ -2,17 +2,21 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
-import org.crdt4j.internal.MaxVector;
+import org.crdt4j.internal.Maxima;
+import org.crdt4j.internal.SortedTree;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rights to decrement that each replica has created, transferred and used: the delta and the state of a {@link BoundedCounter}.
@@ -21,9 +25,9 @@ import org.crdt4j.internal.MaxVector;
 public final class Rights implements Delta<Rights> {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
-     * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from]. */
+     * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from]. No number is 0. */
 
-    private static final Rights NONE = new Rights(MaxVector.empty(), Tally.empty());
+    private static final Rights NONE = new Rights(SortedTree.empty(), SortedTree.empty(), null);
 
     private record Grant(ReplicaId from, ReplicaId to) implements Comparable<Grant> {
 
@@ -40,12 +44,91 @@ public final class Rights implements Delta<Rights> {
         }
     }
 
-    private final MaxVector<Grant> given;
-    private final Tally used;
+    /** What follows from the numbers of one state: the increments minus the decrements, and the rights of each replica. */
+    private record Sums(
+            SortedTree<Grant, Long> given,
+            SortedTree<ReplicaId, Long> used,
+            BigInteger balance,
+            SortedTree<ReplicaId, BigInteger> balances) {
 
-    private Rights(MaxVector<Grant> given, Tally used) {
+        static final Sums ZERO = new Sums(SortedTree.empty(), SortedTree.empty(), BigInteger.ZERO, SortedTree.empty());
+
+        Sums advancedTo(Rights later) {
+            Map<ReplicaId, BigInteger> gains = new HashMap<>();
+            given.forEachDifference(later.given, (grant, before, after) -> {
+                BigInteger amount = growth(before, after);
+                gains.merge(grant.to(), amount, BigInteger::add);
+                if (!grant.isMade()) {
+                    gains.merge(grant.from(), amount.negate(), BigInteger::add);
+                }
+            });
+            used.forEachDifference(
+                    later.used,
+                    (replica, before, after) ->
+                            gains.merge(replica, growth(before, after).negate(), BigInteger::add));
+            BigInteger total = balance;
+            SortedTree<ReplicaId, BigInteger> each = balances;
+            for (Map.Entry<ReplicaId, BigInteger> gain : gains.entrySet()) {
+                total = total.add(gain.getValue());
+                each = each.with(gain.getKey(), of(gain.getKey()).add(gain.getValue()));
+            }
+            return new Sums(later.given, later.used, total, each);
+        }
+
+        private static BigInteger growth(@Nullable Long before, @Nullable Long after) {
+            return BigInteger.valueOf(orZero(after) - orZero(before));
+        }
+
+        BigInteger of(ReplicaId replica) {
+            return Objects.requireNonNullElse(balances.get(replica), BigInteger.ZERO);
+        }
+    }
+
+    private final SortedTree<Grant, Long> given;
+    private final SortedTree<ReplicaId, Long> used;
+
+    /* The sums of this state or of an earlier one, if any were asked for. Threads that race store equally valid immutable values. */
+    private @Nullable Sums sums;
+
+    private Rights(SortedTree<Grant, Long> given, SortedTree<ReplicaId, Long> used, @Nullable Sums sums) {
         this.given = given;
         this.used = used;
+        this.sums = sums;
+    }
+
+    private static Rights of(Map<Grant, Long> given, Tally used) {
+        Map<ReplicaId, Long> usedBy = new HashMap<>();
+        used.replicas().forEach(replica -> usedBy.put(replica, used.get(replica)));
+        return new Rights(treeOf(given), treeOf(usedBy), null);
+    }
+
+    private static <K extends Comparable<K>> SortedTree<K, Long> treeOf(Map<K, Long> numbers) {
+        List<Map.Entry<K, Long>> sorted = new ArrayList<>(numbers.entrySet());
+        sorted.sort(Map.Entry.comparingByKey());
+        return treeOf(sorted);
+    }
+
+    private static <K extends Comparable<K>> SortedTree<K, Long> treeOf(List<Map.Entry<K, Long>> sorted) {
+        return SortedTree.ofSorted(Comparator.<K>naturalOrder(), sorted, Map.Entry::getKey, Map.Entry::getValue);
+    }
+
+    private static <K> List<Map.Entry<K, Long>> listOf(SortedTree<K, Long> numbers) {
+        List<Map.Entry<K, Long>> entries = new ArrayList<>(numbers.size());
+        numbers.forEach(entry -> entries.add(entry));
+        return entries;
+    }
+
+    private Tally usedTally() {
+        if (used.size() <= 1) {
+            return used.isEmpty() ? Tally.empty() : Tally.of(used.keyAt(0), used.valueAt(0));
+        }
+        Maxima.Builder counts = new Maxima.Builder();
+        used.forEach((replica, count) -> counts.add(replica.id(), replica.incarnation(), count));
+        return Tally.of(Objects.requireNonNull(counts.build()));
+    }
+
+    private static long orZero(@Nullable Long number) {
+        return number == null ? 0 : number;
     }
 
     /**
@@ -58,46 +141,44 @@ public final class Rights implements Delta<Rights> {
     }
 
     static Rights given(ReplicaId from, ReplicaId to, long amount) {
-        return new Rights(MaxVector.of(new Grant(from, to), amount), Tally.empty());
+        return amount == 0 ? NONE : new Rights(NONE.given.with(new Grant(from, to), amount), NONE.used, null);
     }
 
     static Rights used(ReplicaId by, long amount) {
-        return new Rights(MaxVector.empty(), Tally.of(by, amount));
+        return amount == 0 ? NONE : new Rights(NONE.given, NONE.used.with(by, amount), null);
     }
 
     long givenBy(ReplicaId from, ReplicaId to) {
-        return given.get(new Grant(from, to));
+        return orZero(given.get(new Grant(from, to)));
     }
 
     long usedBy(ReplicaId replica) {
-        return used.get(replica);
+        return orZero(used.get(replica));
+    }
+
+    private Sums sums() {
+        Sums known = Objects.requireNonNullElse(sums, Sums.ZERO);
+        if (known.given != given || known.used != used) {
+            known = known.advancedTo(this);
+            sums = known;
+        }
+        return known;
     }
 
     /** Returns the increments minus the decrements, as far as both have arrived. */
     BigInteger balance() {
-        BigInteger balance = used.sum().negate();
-        for (int index = 0; index < given.size(); index++) {
-            if (given.key(index).isMade()) {
-                balance = balance.add(BigInteger.valueOf(given.value(index)));
-            }
-        }
-        return balance;
+        return sums().balance;
     }
 
-    /** Returns the known rights of each replica; negative if a transfer has not arrived yet. */
+    /** Returns the known rights of a replica; negative if a transfer has not arrived yet. */
+    BigInteger balanceOf(ReplicaId replica) {
+        return sums().of(replica);
+    }
+
+    /** Returns the {@linkplain #balanceOf balance} of each replica that has or had rights. */
     Map<ReplicaId, BigInteger> balances() {
         Map<ReplicaId, BigInteger> balances = new TreeMap<>();
-        for (int index = 0; index < given.size(); index++) {
-            Grant grant = given.key(index);
-            BigInteger amount = BigInteger.valueOf(given.value(index));
-            balances.merge(grant.to(), amount, BigInteger::add);
-            if (!grant.isMade()) {
-                balances.merge(grant.from(), amount.negate(), BigInteger::add);
-            }
-        }
-        used.replicas()
-                .forEach(replica -> balances.merge(
-                        replica, BigInteger.valueOf(used.get(replica)).negate(), BigInteger::add));
+        sums().balances.forEach(balances::put);
         return balances;
     }
 
@@ -112,15 +193,14 @@ public final class Rights implements Delta<Rights> {
      */
     public Rights renamed(Rights before, ReplicaId old, ReplicaId next) {
         Map<Grant, Long> grants = new HashMap<>();
-        for (int index = 0; index < given.size(); index++) {
-            Grant grant = given.key(index);
-            long kept = grant.from().equals(old) ? before.given.get(grant) : given.value(index);
+        given.forEach((grant, amount) -> {
+            long kept = grant.from().equals(old) ? before.givenBy(old, grant.to()) : amount;
             grants.put(grant, kept);
-            grants.merge(new Grant(next, grant.isMade() ? next : grant.to()), given.value(index) - kept, Long::sum);
-        }
+            grants.merge(new Grant(next, grant.isMade() ? next : grant.to()), amount - kept, Long::sum);
+        });
         grants.values().removeIf(amount -> amount == 0);
-        Rights split = new Rights(MaxVector.copyOf(grants), used.renamed(before.used, old, next));
-        BigInteger balance = split.balances().getOrDefault(next, BigInteger.ZERO);
+        Rights split = of(grants, usedTally().renamed(before.usedTally(), old, next));
+        BigInteger balance = split.balanceOf(next);
         return balance.signum() < 0
                 ? split.join(given(old, next, balance.negate().longValueExact()))
                 : split;
@@ -129,24 +209,49 @@ public final class Rights implements Delta<Rights> {
     /** Returns the join; this object if the other delta adds nothing. */
     @Override
     public Rights join(Rights other) {
-        MaxVector<Grant> joinedGiven = given.join(other.given);
-        Tally joinedUsed = used.join(other.used);
-        return joinedGiven == given && joinedUsed == used ? this : new Rights(joinedGiven, joinedUsed);
+        if (isBottom()) {
+            return other.isBottom() ? this : other;
+        }
+        SortedTree<Grant, Long> joinedGiven = maxima(given, other.given);
+        SortedTree<ReplicaId, Long> joinedUsed = maxima(used, other.used);
+        return joinedGiven == given && joinedUsed == used ? this : new Rights(joinedGiven, joinedUsed, sums);
+    }
+
+    private static <K> SortedTree<K, Long> maxima(SortedTree<K, Long> mine, SortedTree<K, Long> theirs) {
+        SortedTree<K, Long> joined = mine;
+        for (int rank = 0; rank < theirs.size(); rank++) {
+            K key = theirs.keyAt(rank);
+            Long number = theirs.valueAt(rank);
+            joined = orZero(mine.get(key)) < number ? joined.with(key, number) : joined;
+        }
+        return joined;
     }
 
     @Override
     public boolean isBottom() {
-        return given.size() == 0 && used.isBottom();
+        return given.isEmpty() && used.isEmpty();
     }
 
     @Override
     public List<Rights> halves() {
-        if (given.size() > 0 && !used.isBottom()) {
-            return List.of(new Rights(given, Tally.empty()), new Rights(MaxVector.empty(), used));
+        if (!given.isEmpty() && !used.isEmpty()) {
+            return List.of(new Rights(given, NONE.used, null), new Rights(NONE.given, used, null));
         }
-        return given.size() > 0
-                ? given.halves().stream().map(half -> new Rights(half, used)).toList()
-                : used.halves().stream().map(half -> new Rights(given, half)).toList();
+        return used.isEmpty()
+                ? halves(given).stream()
+                        .map(half -> new Rights(half, used, null))
+                        .toList()
+                : halves(used).stream()
+                        .map(half -> new Rights(given, half, null))
+                        .toList();
+    }
+
+    private static <K extends Comparable<K>> List<SortedTree<K, Long>> halves(SortedTree<K, Long> numbers) {
+        List<Map.Entry<K, Long>> all = listOf(numbers);
+        int middle = all.size() / 2;
+        return middle == 0
+                ? List.of()
+                : List.of(treeOf(all.subList(0, middle)), treeOf(all.subList(middle, all.size())));
     }
 
     static WireFormat<Rights> format() {
@@ -155,12 +260,12 @@ public final class Rights implements Delta<Rights> {
             @Override
             public void write(Rights rights, WireOutput out) {
                 out.writeSize(rights.given.size());
-                for (int index = 0; index < rights.given.size(); index++) {
-                    out.writeReplica(rights.given.key(index).from());
-                    out.writeReplica(rights.given.key(index).to());
-                    out.writeCount(rights.given.value(index));
-                }
-                tally.write(rights.used, out);
+                rights.given.forEach((grant, amount) -> {
+                    out.writeReplica(grant.from());
+                    out.writeReplica(grant.to());
+                    out.writeCount(amount);
+                });
+                tally.write(rights.usedTally(), out);
             }
 
             @Override
@@ -172,19 +277,21 @@ public final class Rights implements Delta<Rights> {
                         throw WireInput.corrupt("rights of " + grant.from() + " for " + grant.to() + " twice");
                     }
                 }
-                return new Rights(MaxVector.copyOf(given), tally.read(in));
+                return of(given, tally.read(in));
             }
         };
     }
 
     @Override
     public boolean equals(Object object) {
-        return object instanceof Rights other && given.equals(other.given) && used.equals(other.used);
+        return object instanceof Rights other
+                && listOf(given).equals(listOf(other.given))
+                && listOf(used).equals(listOf(other.used));
     }
 
     @Override
     public int hashCode() {
-        return 31 * given.hashCode() + used.hashCode();
+        return 31 * listOf(given).hashCode() + listOf(used).hashCode();
     }
 
     @Override

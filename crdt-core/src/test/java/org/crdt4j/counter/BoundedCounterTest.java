@@ -9,14 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 
 class BoundedCounterTest {
@@ -164,5 +167,45 @@ class BoundedCounterTest {
         madrid.join(delta);
         assertEquals(3, madrid.value());
         assertEquals("BoundedCounter[3]", madrid.toString());
+    }
+
+    @Test
+    void rightsOfEveryState_areThoseOfItsHistory_wheneverTheyAreRead() {
+        for (int seed = 0; seed < Scale.of(10); seed++) {
+            Random random = new Random(seed);
+            Map<ReplicaId, BigInteger> rights = new HashMap<>();
+            List<Rights> states = new ArrayList<>(List.of(Rights.none()));
+            List<Map<ReplicaId, BigInteger>> expected = new ArrayList<>(List.of(Map.of()));
+            for (int step = 0; step < 200; step++) {
+                ReplicaId replica = ReplicaId.of(1 + random.nextInt(50));
+                BoundedCounter counter = counter(replica);
+                counter.join(states.get(step));
+                long amount = 1L + random.nextInt(5);
+                if (rights.getOrDefault(replica, big(0)).longValue() < amount) {
+                    counter.increment(2 * amount);
+                    rights.merge(replica, big(2 * amount), BigInteger::add);
+                } else {
+                    ReplicaId receiver = ReplicaId.of(1 + random.nextInt(100));
+                    rights.merge(replica, big(-amount), BigInteger::add);
+                    if (rights.containsKey(receiver) && !receiver.equals(replica)) {
+                        counter.transfer(amount, receiver);
+                        rights.merge(receiver, big(amount), BigInteger::add);
+                    } else {
+                        counter.decrement(amount);
+                    }
+                }
+                states.add(counter.state());
+                expected.add(Map.copyOf(rights));
+            }
+            for (int step = states.size() - 1; step >= 0; step--) {
+                BoundedCounter reader = counter(DUBLIN);
+                reader.join(states.get(step));
+                assertEquals(expected.get(step), reader.rights(), "seed " + seed);
+                assertEquals(
+                        expected.get(step).values().stream().reduce(big(0), BigInteger::add),
+                        reader.bigValue(),
+                        "seed " + seed);
+            }
+        }
     }
 }
