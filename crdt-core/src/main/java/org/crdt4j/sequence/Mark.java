@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.Map;
 import java.util.Objects;
-import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -30,8 +30,60 @@ public record Mark(
     private static final int BEFORE = 1;
     private static final int AFTER = 2;
 
-    boolean hasEndIn(CausalContext names) {
-        return names.covers(first) || (end != null && names.covers(end));
+    /** Returns whether a text has the characters at both ends. */
+    boolean isPlacedIn(Order order) {
+        return startIn(order) >= 0 && endIn(order) >= 0;
+    }
+
+    /** Returns the index at which this mark begins, or -1 if its first character is absent. */
+    int startIn(Order order) {
+        return indexOf(Boundary.startOf(this), order);
+    }
+
+    /** Returns the index at which this mark ends, or -1 if the character there is absent. */
+    int endIn(Order order) {
+        Boundary last = Boundary.endOf(this);
+        return last == null ? order.length() : indexOf(last, order);
+    }
+
+    private static int indexOf(Boundary boundary, Order order) {
+        Boundary.Point point = boundary.in(order);
+        return point == null ? -1 : point.index(order);
+    }
+
+    /** Returns whether this mark, whose ends are in a text, hides an older one completely, including text that is inserted later. */
+    boolean covers(Mark older, Order order) {
+        Boundary.Point oldStart =
+                name.equals(older.name) ? Boundary.startOf(older).in(order) : null;
+        if (oldStart == null || oldStart.compareTo(Boundary.startOf(this).placedIn(order)) < 0) {
+            return false;
+        }
+        Boundary last = Boundary.endOf(this);
+        Boundary oldLast = Boundary.endOf(older);
+        Boundary.Point oldEnd = oldLast == null ? null : oldLast.in(order);
+        return last == null || (oldEnd != null && oldEnd.compareTo(last.placedIn(order)) <= 0);
+    }
+
+    /**
+     * Returns a mark of the same characters after all were renamed, or null if it covers no character.
+     *
+     * @param order the characters by their old names
+     * @param names the new names of the visible characters
+     */
+    @Nullable
+    Mark renamed(Order order, Map<SequenceUnion.Element, Dot> names) {
+        int from = startIn(order);
+        int to = endIn(order);
+        if (from < 0 || from >= to) {
+            return null;
+        }
+        int last = includesEnd ? to - 1 : to;
+        return new Mark(
+                name,
+                value,
+                Objects.requireNonNull(names.get(SequenceUnion.elementAt(order, from))),
+                last == order.length() ? null : names.get(SequenceUnion.elementAt(order, last)),
+                includesEnd);
     }
 
     /** Returns this mark with the new names of characters that were inserted again. */

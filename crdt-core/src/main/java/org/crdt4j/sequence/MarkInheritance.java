@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.MutableCausalContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,59 +22,27 @@ final class MarkInheritance {
 
     /** Returns the marks to write after a local edit, so that the inserted text has the marks that a user expects. */
     static List<Correction> corrections(RichStore before, RichStore after) {
-        Order order = after.text().order();
+        MarkRanges old = MarkRanges.of(before);
+        MarkRanges now = MarkRanges.of(after);
         List<Correction> corrections = new ArrayList<>();
-        MarkRanges old = null;
-        MarkRanges now = null;
-        int shift = 0;
-        for (Splices.Splice splice : Splices.between(before.text().order(), order)) {
-            int start = splice.index();
-            int end = start + Content.length(splice.inserted());
-            if (start < end && isBesideRemovedEnd(after, start, end)) {
-                old = old == null ? MarkRanges.of(before) : old;
-                now = now == null ? MarkRanges.of(after) : now;
-                int from = start - shift;
-                Map<String, Mark> expected = splice.removed() == 0
+        for (Splices.Range range : Splices.ranges(old.order(), now.order())) {
+            int start = range.index();
+            int end = start + range.inserted();
+            if (start < end && (now.hasRemovedEndBefore(start) || now.hasRemovedEndBefore(end))) {
+                int from = range.from();
+                Map<String, Mark> expected = range.removed() == 0
                         ? inherited(old, from - 1, from)
-                        : inherited(old, from, from + splice.removed() - 1);
-                correct(start, end, expected, now.marksAt(start), corrections);
+                        : inherited(old, from, from + range.removed() - 1);
+                correct(start, end, expected, now.at(start).marks(), corrections);
             }
-            shift += end - start - splice.removed();
         }
         return corrections;
     }
 
-    /* Returns whether a mark begins or ends among the removed characters on either side of a range. */
-    private static boolean isBesideRemovedEnd(RichStore store, int start, int end) {
-        Order order = store.text().order();
-        MutableCausalContext removed = new MutableCausalContext();
-        Place place = order.previous(order.at(start));
-        while (place != null && addIfRemoved(order.run(place), removed)) {
-            place = order.previous(new Place(place.leaf(), place.run(), 0));
-        }
-        place = order.next(order.at(end - 1));
-        while (place != null && addIfRemoved(order.run(place), removed)) {
-            place = order.nextRun(place);
-        }
-        CausalContext gap = removed.snapshot();
-        return !gap.isEmpty()
-                && store.marks().entries().stream()
-                        .flatMap(entry -> entry.getValue().values().stream())
-                        .map(stamped -> Objects.requireNonNull(stamped.value()))
-                        .anyMatch(mark -> mark.hasEndIn(gap));
-    }
-
-    private static boolean addIfRemoved(Run run, MutableCausalContext names) {
-        if (run.removed()) {
-            names.addInterval(run.origin(), run.first(), run.last());
-        }
-        return run.removed();
-    }
-
     /* Returns the marks of one character that grow, and those that do not grow if a second character has them too. */
     private static Map<String, Mark> inherited(MarkRanges ranges, int first, int second) {
-        Map<String, Mark> marks = new TreeMap<>(first < 0 ? Map.of() : ranges.marksAt(first));
-        Map<String, Object> following = ranges.at(second);
+        Map<String, Mark> marks = new TreeMap<>(ranges.at(first).marks());
+        Map<String, Object> following = ranges.at(second).values();
         marks.values()
                 .removeIf(mark -> mark.includesEnd() && !Objects.equals(mark.value(), following.get(mark.name())));
         return marks;

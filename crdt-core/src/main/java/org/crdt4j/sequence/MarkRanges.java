@@ -2,204 +2,133 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Stamped;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.crdt4j.crdt.Passage;
-import org.crdt4j.crdt.RichTextChange.Marked;
-import org.crdt4j.crdt.TextChange;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.internal.SortedTree;
+import org.crdt4j.sequence.Boundary.Point;
+import org.crdt4j.sequence.Boundary.Side;
 
-/** The marks of each range of a text: for each name, the latest mark that covers it. */
-final class MarkRanges {
+/**
+ * The marks of one version of a rich text, by position. Valid until the next edit of the order.
+ *
+ * @param order the characters
+ * @param index the marks
+ */
+record MarkRanges(Order order, MarkIndex index) {
 
-    private record Write(Dot dot, Stamped<Mark> mark) {}
+    /** Receives a range of visible characters that the same marks cover. */
+    interface PartConsumer {
 
-    private static final Comparator<Write> LATEST_LAST =
-            Comparator.comparing((Write write) -> write.mark.time()).thenComparing(Write::dot);
-
-    /* the marks from each index up to the next; the last index is the length */
-    private final TreeMap<Integer, Map<String, Mark>> parts = new TreeMap<>();
-
-    private MarkRanges(int length) {
-        parts.put(0, Map.of());
-        parts.put(length, Map.of());
+        void accept(int from, int to, MarkStack marks);
     }
 
     static MarkRanges of(RichStore store) {
-        Order order = store.text().order();
-        MarkRanges ranges = new MarkRanges(order.length());
-        if (!store.marks().isEmpty()) {
-            List<Write> writes = new ArrayList<>();
-            store.marks().forEach((key, marks) -> {
-                for (int index = 0; index < marks.size(); index++) {
-                    writes.add(new Write(marks.dot(index), marks.value(index)));
-                }
-            });
-            writes.sort(LATEST_LAST);
-            writes.forEach(write -> ranges.add(write.mark.value(), order));
-        }
-        return ranges;
+        return new MarkRanges(store.text().order(), MarkIndex.of(store));
     }
 
-    /* a mark takes effect once the characters at both of its ends have arrived */
-    private void add(@Nullable Mark mark, Order order) {
-        if (mark != null) {
-            int from = startOf(mark, order);
-            int to = endOf(mark, order);
-            if (from >= 0 && from < to) {
-                put(from, to, mark);
+    /** Returns the number of boundaries before a visible character. */
+    private int countBefore(int character) {
+        return new Point(order.at(character), Side.START).countUpTo(index.segments(), order);
+    }
+
+    private MarkStack stackBefore(int rank) {
+        return rank == 0 ? MarkStack.EMPTY : index.segments().valueAt(rank - 1);
+    }
+
+    /** Returns the marks of a character; none for an index just outside the text. */
+    MarkStack at(int character) {
+        return character < 0 || character >= order.length() ? MarkStack.EMPTY : stackBefore(countBefore(character));
+    }
+
+    /** Divides a range at the boundaries of marks, and passes on the parts that are not empty. */
+    void forEachPart(int start, int end, PartConsumer action) {
+        SortedTree<Boundary, MarkStack> segments = index.segments();
+        int done = start;
+        for (int rank = start < end ? countBefore(start) : 0; done < end; rank++) {
+            int next = rank == segments.size()
+                    ? end
+                    : Math.min(end, segments.keyAt(rank).placedIn(order).index(order));
+            if (next > done) {
+                action.accept(done, next, stackBefore(rank));
+                done = next;
             }
         }
-    }
-
-    /** Returns the index at which a mark begins, or -1 if its first character is absent. */
-    static int startOf(Mark mark, Order order) {
-        Place first = order.find(mark.first().replica(), mark.first().counter());
-        return first == null ? -1 : order.indexOf(first);
-    }
-
-    /** Returns the index at which a mark ends, or -1 if the character there is absent. */
-    static int endOf(Mark mark, Order order) {
-        Dot end = mark.end();
-        if (end == null) {
-            return order.length();
-        }
-        Place last = order.find(end.replica(), end.counter());
-        if (last == null) {
-            return -1;
-        }
-        return order.indexOf(last) + (mark.includesEnd() && !order.run(last).removed() ? 1 : 0);
-    }
-
-    /** Returns whether a new mark hides an older one completely, including text that is inserted later. */
-    static boolean covers(Mark newer, Mark older, Order order) {
-        Place first = order.find(older.first().replica(), older.first().counter());
-        if (first == null || !newer.name().equals(older.name()) || first.isBefore(order.get(newer.first()))) {
-            return false;
-        }
-        Dot end = newer.end();
-        Dot oldEnd = older.end();
-        if (end == null || oldEnd == null) {
-            return end == null;
-        }
-        Place last = order.find(oldEnd.replica(), oldEnd.counter());
-        return last != null
-                && (end.equals(oldEnd) ? newer.includesEnd() || !older.includesEnd() : last.isBefore(order.get(end)));
-    }
-
-    /**
-     * Returns a mark of the same characters after they were renamed.
-     *
-     * @param mark the mark
-     * @param order the characters by their old names
-     * @param names the new names of the visible characters
-     * @return the mark, or null if it covers no character
-     */
-    static @Nullable Mark moved(Mark mark, Order order, Map<SequenceUnion.Element, Dot> names) {
-        int from = startOf(mark, order);
-        int to = endOf(mark, order);
-        if (from < 0 || from >= to) {
-            return null;
-        }
-        int end = mark.includesEnd() ? to - 1 : to;
-        return new Mark(
-                mark.name(),
-                mark.value(),
-                Objects.requireNonNull(names.get(SequenceUnion.elementAt(order, from))),
-                end == order.length() ? null : names.get(SequenceUnion.elementAt(order, end)),
-                mark.includesEnd());
-    }
-
-    private void put(int from, int to, Mark mark) {
-        divide(from);
-        divide(to);
-        parts.subMap(from, to).replaceAll((index, marks) -> {
-            Map<String, Mark> changed = new HashMap<>(marks);
-            if (mark.value() == null) {
-                changed.remove(mark.name());
-            } else {
-                changed.put(mark.name(), mark);
-            }
-            return changed;
-        });
-    }
-
-    private void divide(int index) {
-        if (!parts.containsKey(index)) {
-            parts.put(index, parts.lowerEntry(index).getValue());
-        }
-    }
-
-    private int length() {
-        return parts.lastKey();
-    }
-
-    /** Returns the marks of a character by their names. */
-    Map<String, Mark> marksAt(int index) {
-        return parts.floorEntry(index).getValue();
-    }
-
-    /** Returns the values of these marks. */
-    Map<String, Object> at(int index) {
-        Map<String, Object> values = new HashMap<>();
-        marksAt(index).forEach((name, mark) -> values.put(name, Objects.requireNonNull(mark.value())));
-        return values;
     }
 
     /** Returns the text as passages with uniform marks. */
-    List<Passage> passages(Order order) {
-        List<Passage> passages = new ArrayList<>();
-        int from = 0;
-        while (from < length()) {
-            int to = parts.higherKey(from);
-            while (to < length() && at(to).equals(at(from))) {
-                to = parts.higherKey(to);
+    List<Passage> passages() {
+        List<Integer> starts = new ArrayList<>();
+        List<Map<String, Object>> values = new ArrayList<>();
+        forEachPart(0, order.length(), (from, to, marks) -> {
+            Map<String, Object> next = marks.values();
+            if (values.isEmpty() || !values.get(values.size() - 1).equals(next)) {
+                starts.add(from);
+                values.add(next);
             }
-            passages.add(new Passage(new String((char[]) order.units(from, to)), at(from)));
-            from = to;
+        });
+        starts.add(order.length());
+        List<Passage> passages = new ArrayList<>();
+        for (int part = 0; part < values.size(); part++) {
+            char[] text = (char[]) order.units(starts.get(part), starts.get(part + 1));
+            passages.add(new Passage(new String(text), values.get(part)));
         }
         return passages;
     }
 
-    /** Shifts the ranges according to a change of the text. Inserted text has no marks. */
-    void apply(TextChange change) {
-        for (TextChange.Splice splice : change.splices()) {
-            int end = splice.index() + splice.removed();
-            int shift = splice.inserted().length() - splice.removed();
-            divide(splice.index());
-            divide(end);
-            Map<Integer, Map<String, Mark>> after = new TreeMap<>();
-            parts.tailMap(end).forEach((index, marks) -> after.put(index + shift, marks));
-            parts.tailMap(splice.index()).clear();
-            if (!splice.inserted().isEmpty()) {
-                parts.put(splice.index(), Map.of());
-            }
-            parts.putAll(after);
+    /** Returns whether a mark begins or ends among the removed characters between a visible one and the one before it, or the end. */
+    boolean hasRemovedEndBefore(int character) {
+        SortedTree<Boundary, MarkStack> segments = index.segments();
+        int rank = character == order.length()
+                ? segments.size()
+                : new Point(order.at(character), Side.END_BEFORE).countBefore(segments, order);
+        if (rank == 0) {
+            return false;
+        }
+        Place last = segments.keyAt(rank - 1).placedIn(order).place();
+        return order.isRemoved(last) && order.indexOf(last) == character;
+    }
+
+    /** Passes on the writes that begin or end in a range, at the visible characters beside it, or at the removed ones between. */
+    void forEachEndNear(int start, int end, Consumer<MarkWrite> action) {
+        SortedTree<Boundary, MarkStack> segments = index.segments();
+        int from = start == 0 ? 0 : new Point(order.at(start - 1), Side.END_BEFORE).countBefore(segments, order);
+        int to = end == order.length()
+                ? segments.size()
+                : new Point(order.at(end), Side.END_AFTER).countUpTo(segments, order);
+        for (int rank = from; rank < to; rank++) {
+            index.forEachAt(segments.keyAt(rank), action);
         }
     }
 
-    /** Returns the ranges whose marks differ in later ranges of the same text. */
-    List<Marked> differencesTo(MarkRanges later) {
-        List<Marked> marked = new ArrayList<>();
-        int from = 0;
-        while (from < length()) {
-            int to = Math.min(parts.higherKey(from), later.parts.higherKey(from));
-            if (!marksAt(from).equals(later.marksAt(from)) && !at(from).equals(later.at(from))) {
-                Marked last = marked.isEmpty() ? null : marked.get(marked.size() - 1);
-                if (last != null && last.end() == from && last.marks().equals(later.at(from))) {
-                    marked.set(marked.size() - 1, new Marked(last.start(), to, last.marks()));
-                } else {
-                    marked.add(new Marked(from, to, later.at(from)));
-                }
+    /** Returns the keys of the marks that a new one hides completely. Its ends must be in the text. */
+    Set<String> keysCoveredBy(Mark newer) {
+        SortedTree<Boundary, MarkStack> segments = index.segments();
+        Boundary end = Boundary.endOf(newer);
+        int from = Boundary.startOf(newer).placedIn(order).countBefore(segments, order);
+        int to = end == null
+                ? segments.size()
+                : new Point(end.placedIn(order).place(), Side.START).countUpTo(segments, order);
+        Set<String> keys = new HashSet<>();
+        for (int rank = from; rank < to; rank++) {
+            Boundary boundary = segments.keyAt(rank);
+            if (boundary.side() == Side.START) {
+                index.forEachAt(boundary, write -> {
+                    if (isCovered(write.key(), newer)) {
+                        keys.add(write.key());
+                    }
+                });
             }
-            from = to;
         }
-        return marked;
+        return keys;
+    }
+
+    private boolean isCovered(String key, Mark newer) {
+        return Objects.requireNonNull(index.marks().get(key)).values().stream()
+                .allMatch(old -> newer.covers(Objects.requireNonNull(old.value()), order));
     }
 }

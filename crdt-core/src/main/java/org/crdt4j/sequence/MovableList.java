@@ -101,6 +101,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         return items().values();
     }
 
+    @Override
+    public List<E> snapshot() {
+        return items().view();
+    }
+
     /**
      * Adds an item at the end.
      *

@@ -68,7 +68,24 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
 
     @Override
     public RichStore join(RichStore other, JoinScope scope) {
-        return with(text.join(other.text, scope), marks.join(other.marks, scope));
+        return with(text.join(other.text, scope), joinMarks(other.marks, scope));
+    }
+
+    /* Only the marks of a delta are edited in place, so a MarkIndex recognises the version that it was made for by its identity. */
+    private DotMap<String, DotFun<Stamped<Mark>>> joinMarks(
+            DotMap<String, DotFun<Stamped<Mark>>> other, JoinScope scope) {
+        if (other.isPartial() && other.size() == 0) {
+            return marks;
+        }
+        if (marks.isPartial() && other.isPartial()) {
+            return marks.join(other, scope);
+        }
+        JoinScope copying = new JoinScope(scope.mine(), scope.theirs(), null);
+        DotMap<String, DotFun<Stamped<Mark>>> joined = marks.join(other, copying);
+        if (copying.changed()) {
+            scope.markChanged();
+        }
+        return joined;
     }
 
     @Override
@@ -118,7 +135,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
             side.marks.forEach((key, writes) -> {
                 moved.put(key, DotFun.empty());
                 for (Stamped<Mark> write : writes.values()) {
-                    Mark mark = MarkRanges.moved(Objects.requireNonNull(write.value()), side.text.order(), names);
+                    Mark mark = Objects.requireNonNull(write.value()).renamed(side.text.order(), names);
                     if (mark != null) {
                         shown.add(new Stamped<>(write.time(), mark));
                     }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -20,7 +23,6 @@ import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
-import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RichTextChange;
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * a name each. An undo restores replaced marks, and restored text has its former marks.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps; a mark takes effect once both of its ends have arrived. An edit costs what
- * it costs in a text, plus O(leaves + marks). Reading marks, and reporting a change to an observer, take O(marks log marks). Not
- * thread-safe.
+ * it costs in a text, plus O(log marks), also with an observer. Marking a range takes that time for each mark that begins or ends in it.
+ * The first use after loading or compaction indexes all marks. Not thread-safe.
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
@@ -97,7 +99,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /** Returns the text as passages with uniform marks. */
     @Override
     public List<Passage> value() {
-        return MarkRanges.of(store()).passages(order());
+        return MarkRanges.of(store()).passages();
     }
 
     /**
@@ -108,7 +110,8 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Map<String, Object> marksAt(int index) {
-        return Map.copyOf(MarkRanges.of(store()).at(Objects.checkIndex(index, length())));
+        return Map.copyOf(
+                MarkRanges.of(store()).at(Objects.checkIndex(index, length())).values());
     }
 
     /**
@@ -120,6 +123,8 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
      */
     public Causal<RichStore> edit(Consumer<? super Text> edits) {
         RichStore before = store();
+        MarkIndex.of(
+                before); // for the copy to inherit: in a transaction, an index that only the copy has would be lost
         Text child = child();
         Step step = step();
         int recorded = step == null ? 0 : step.size();
@@ -282,17 +287,10 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
 
     /* writes a mark, and removes the older ones that it hides completely */
     private Causal<RichStore> write(Mark mark) {
-        HybridTimestamp latest = HybridTimestamp.ZERO;
+        MarkRanges ranges = MarkRanges.of(store());
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
-        for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : store().marks().entries()) {
-            latest = latest.max(LastWriterWins.latest(entry.getValue()));
-            boolean isCovered = entry.getValue().values().stream()
-                    .allMatch(old -> MarkRanges.covers(mark, Objects.requireNonNull(old.value()), order()));
-            if (isCovered) {
-                touched.put(entry.getKey(), DotFun.empty());
-            }
-        }
-        HybridTimestamp time = replicaContext().nextTimestamp(latest);
+        ranges.keysCoveredBy(mark).forEach(key -> touched.put(key, DotFun.empty()));
+        HybridTimestamp time = replicaContext().nextTimestamp(ranges.index().latest());
         Dot event = replicaContext().nextDot();
         touched.put(event.toString(), DotFun.of(event, new Stamped<>(time, mark)));
         return replace(touched);
@@ -303,7 +301,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         MutableCausalContext context = new MutableCausalContext();
         Map<String, DotFun<Stamped<Mark>>> replaced = new HashMap<>();
         DotMap<String, DotFun<Stamped<Mark>>> marks = before.marks();
-        Owner editor = isObserved() ? new Owner() : owner(); // the report needs the old marks unchanged
+        Owner editor = new Owner(); // the index and the report need the old marks unchanged
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : touched.entrySet()) {
             DotFun<Stamped<Mark>> old = before.marks().get(entry.getKey());
             if (old != null) {
@@ -335,28 +333,34 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
                 record(reverse, () -> replace(reverted));
             }
         } else if (change instanceof MarkEnds ends) {
-            moveMarks((key, mark) -> ends.marks().getOrDefault(key, mark));
+            moveMarks(ends.marks().keySet(), (key, mark) -> ends.marks().getOrDefault(key, mark));
         } else {
             record(reverse, () -> edit(text -> renaming.set(text.revert(change, reverse))));
         }
         Names.Renaming renamed = renaming.get();
         if (renamed != null) {
-            moveMarks((key, mark) -> mark.renamed(renamed));
+            moveMarks(MarkIndex.of(store()).keysAt(renamed.old()), (key, mark) -> mark.renamed(renamed));
         }
         return renamed;
     }
 
     /* Gives marks other ends. They keep their keys and times, so earlier steps still find them, and later marks still win. */
-    private void moveMarks(BiFunction<String, Mark, Mark> move) {
-        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
-        store().marks().forEach((key, marks) -> {
-            Stamped<Mark> last = marks.value(marks.size() - 1);
-            Mark mark = move.apply(key, Objects.requireNonNull(last.value()));
-            if (!mark.equals(last.value()) && MarkEnds.canPlace(mark, order())) {
-                Stamped<Mark> placed = new Stamped<>(last.time(), MarkEnds.atVisible(mark, order()));
-                moved.put(key, DotFun.of(replicaContext().nextDot(), placed));
+    private void moveMarks(Collection<String> keys, BiFunction<String, Mark, Mark> move) {
+        Set<MarkWrite> writes = new TreeSet<>(); // in this order, marks with equal times keep their ranking
+        for (String key : keys) {
+            List<MarkWrite> concurrent = MarkWrite.under(key, store().marks().get(key));
+            if (!concurrent.isEmpty()) {
+                writes.add(concurrent.get(concurrent.size() - 1));
             }
-        });
+        }
+        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
+        for (MarkWrite write : writes) {
+            Mark mark = move.apply(write.key(), write.mark());
+            if (!mark.equals(write.mark()) && MarkEnds.canPlace(mark, order())) {
+                Stamped<Mark> placed = new Stamped<>(write.time(), MarkEnds.atVisible(mark, order()));
+                moved.put(write.key(), DotFun.of(replicaContext().nextDot(), placed));
+            }
+        }
         if (!moved.isEmpty()) {
             record(null, () -> replace(moved));
         }
@@ -396,9 +400,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     public @Nullable RichTextChange change(RichStore before, RichStore after) {
         TextChange text = child().change(before.text(), after.text());
         TextChange spliced = text == null ? new TextChange(List.of()) : text;
-        MarkRanges ranges = MarkRanges.of(before);
-        ranges.apply(spliced);
-        List<RichTextChange.Marked> marked = ranges.differencesTo(MarkRanges.of(after));
+        List<RichTextChange.Marked> marked = MarkReport.between(MarkRanges.of(before), spliced, MarkRanges.of(after));
         return text == null && marked.isEmpty() ? null : new RichTextChange(spliced, marked);
     }
 
@@ -406,6 +408,12 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     protected void forEachVisibleDot(RichStore present, DotConsumer action) {
         new Text(replicaContext(), present.text()).forEachVisibleDot(action);
         present.marks().forEachDot(action);
+    }
+
+    @Override
+    public void forEachChangedDot(RichStore before, RichStore after, DotConsumer gone, DotConsumer added) {
+        new Text(replicaContext(), after.text()).forEachChangedDot(before.text(), after.text(), gone, added);
+        before.marks().forEachChangedDot(after.marks(), DotFun::forEachDot, gone, added);
     }
 
     /** Keeps the characters at which marks begin and end. */
