@@ -45,6 +45,9 @@ final class ProtocolSimulation {
     /* draws when a backup is made and put back; null if none is */
     private final @Nullable Random backups;
 
+    /* whether sites also send what another lacks without being asked */
+    private final boolean sendsDeltas;
+
     private final Set<String> newTypes;
     private final SimulatedPlan plan;
     private final Map<String, SimulatedKind<?, ?, ?>> objects;
@@ -67,7 +70,8 @@ final class ProtocolSimulation {
         OF_TWO_VERSIONS,
         WITHOUT_STORAGE,
         WITH_TEXTS,
-        WITH_BACKUPS
+        WITH_BACKUPS,
+        WITH_DELTAS
     }
 
     private ProtocolSimulation(long seed, SyncRules rules, boolean reusesIdentity, Cast cast) {
@@ -75,6 +79,7 @@ final class ProtocolSimulation {
         versions = cast == Cast.OF_TWO_VERSIONS ? new Random(~seed) : null;
         successions = cast == Cast.WITHOUT_STORAGE ? new Random(~seed) : null;
         backups = cast == Cast.WITH_BACKUPS ? new Random(~seed) : null;
+        sendsDeltas = cast == Cast.WITH_DELTAS;
         plan = SimulatedPlan.draw(random, rules, reusesIdentity);
         objects = SimulatedKinds.draw(random);
         if (cast == Cast.WITH_TEXTS) {
@@ -115,6 +120,11 @@ final class ProtocolSimulation {
     /** Runs one schedule in which machines are set back to an earlier state, and write before they meet a peer. */
     static SimulatedTotals runRestoring(long seed) {
         return new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_BACKUPS).run();
+    }
+
+    /** Runs one schedule in which sites also exchange the messages of {@link Replica#deltasSince}. */
+    static SimulatedTotals runDeltas(long seed) {
+        return new ProtocolSimulation(seed, new SyncRules(), false, Cast.WITH_DELTAS).run();
     }
 
     private SimulatedTotals run() {
@@ -230,6 +240,8 @@ final class ProtocolSimulation {
                     transactions++;
                 }
             }
+        } else if (choice < 0.43 && sendsDeltas) {
+            sendDeltas(site, other(site));
         } else if (choice < 0.48) {
             send(site.number, other(site).number, site.replica().digest());
         } else if (choice < 0.76) {
@@ -254,6 +266,25 @@ final class ProtocolSimulation {
         } else if (plan.compacts()) {
             site.replica().compact(versions());
             site.check();
+        }
+    }
+
+    /* Either the messages travel like any other, or they arrive at once and must bring everything. */
+    private void sendDeltas(SimulatedSite from, SimulatedSite to) {
+        List<byte[]> deltas = from.replica().deltasSince(to.replica().version());
+        if (random.nextBoolean()) {
+            deltas.forEach(message -> send(from.number, to.number, message));
+            return;
+        }
+        /* a waiting event that takes effect meanwhile can restart a scan */
+        boolean isScan = !to.replica()
+                .state()
+                .version()
+                .covers(from.replica().state().received().floor());
+        deltas.forEach(message -> deliver(new Flight(to.number, from.number, message), answers));
+        if (!isScan && !to.replica().state().version().covers(from.replica().version())) {
+            throw new IllegalStateException(
+                    "site " + to.number + " lacks events after the deltas of site " + from.number);
         }
     }
 

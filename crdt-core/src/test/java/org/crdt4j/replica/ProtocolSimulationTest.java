@@ -73,6 +73,17 @@ class ProtocolSimulationTest {
                 only != null || totals.restored() > SCHEDULES_WITH_BACKUPS, "the schedules do not put it to the test");
     }
 
+    @Test
+    void deltasSince_bringAllThatAPeerLacks_inAnySchedule() {
+        for (long seed = 0; seed < Scale.of(15); seed++) {
+            try {
+                ProtocolSimulation.runDeltas(seed);
+            } catch (RuntimeException failure) {
+                fail("schedule " + seed + " with deltas failed", failure);
+            }
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(BrokenRules.class)
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
