@@ -280,6 +280,10 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         if (this == other) {
             return this;
         }
+        if (isEmpty() && other.isTakenWhole(scope)) {
+            scope.markChanged();
+            return other.grown(other.entries, false, false);
+        }
         List<LogEntry<E>> added = new ArrayList<>();
         List<LogEntry<E>> changed = new ArrayList<>();
         other.entries.forEach((dot, theirs) -> {
@@ -313,6 +317,14 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         }
         List<LogEntry<E>> affected = other.partial ? added : TreeValues.of(joined);
         return new LogStore<>(withoutLostParents(joined, affected, seen), hasParents || other.hasParents, isPartial);
+    }
+
+    /* returns whether an empty store that joins this one becomes equal to it, so that both can share all they have */
+    private boolean isTakenWhole(JoinScope scope) {
+        return !partial
+                && !isEmpty()
+                && select(scope.mine(), true).isEmpty()
+                && !hasLostParent(entries, scope.mine().or(scope.theirs()));
     }
 
     private static <E> SortedTree<Dot, LogEntry<E>> withAll(
