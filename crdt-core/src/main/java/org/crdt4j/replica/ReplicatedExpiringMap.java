@@ -103,7 +103,7 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Returns the number of keys. Takes O(keys).
+     * Returns the number of keys.
      *
      * @return the number of keys that have not expired here
      */
