@@ -45,6 +45,7 @@ final class Leaves {
     private static final int FIRST_BRANCH = LongTree.NONE - 1;
     private static final Branch NO_LEAVES = new Branch(new Owner(), FIRST_BRANCH, 0);
 
+    /* the greatest number of children of a branch */
     private final int width;
     private Branch root = NO_LEAVES;
     private LongTree parents = LongTree.EMPTY;
@@ -57,7 +58,7 @@ final class Leaves {
     private @Nullable Finger opened;
 
     Leaves(Content content) {
-        width = content.mostRuns;
+        width = 2 * content.mostRuns;
     }
 
     /** Creates a copy that shares the tree. */

@@ -8,6 +8,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
+import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -133,6 +134,20 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         return !isObserved() && store().take(theirs, seen, owner());
     }
 
+    /* A report needs only the earlier order, so the store is edited in place, and the elements that wait are not copied. */
+    @Override
+    protected final SequenceStore join(SequenceStore mine, SequenceStore theirs, JoinScope scope) {
+        if (!isObserved()) {
+            return mine.join(theirs, scope);
+        }
+        Order before = mine.order().copy();
+        SequenceStore joined = mine.join(theirs, scope);
+        if (scope.changed()) {
+            report(change(before, joined.order()));
+        }
+        return joined;
+    }
+
     /** Reverts a change that was made in this object or in another copy of it. */
     @Override
     final Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
@@ -188,7 +203,11 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
 
     @Override
     public final @Nullable C change(SequenceStore before, SequenceStore after) {
-        List<Splices.Splice> splices = Splices.between(before.order(), after.order());
+        return change(before.order(), after.order());
+    }
+
+    private @Nullable C change(Order before, Order after) {
+        List<Splices.Splice> splices = Splices.between(before, after);
         return splices.isEmpty() ? null : reportOf(splices);
     }
 

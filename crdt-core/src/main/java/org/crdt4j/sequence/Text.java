@@ -20,8 +20,9 @@ import org.crdt4j.crdt.TextChange;
  * are refused.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps: a character waits for its parent. An edit takes O(1) next to the previous
- * one, and otherwise O(size / 1,000). Joining a state takes O(n log n), for n stretches that were each typed or removed at once. The name
- * of a removed character is kept until a {@linkplain #compact compaction} finds it unused. Not thread-safe.
+ * one, and otherwise O(log n), for n stretches that were each typed or removed at once; a snapshot does not change that. Joining a state
+ * takes O(n log n), and so does {@link #deltaSince}, which names all removed stretches. The name of a removed character is kept until a
+ * {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
@@ -156,7 +157,7 @@ public final class Text extends OrderedCrdt<TextChange> {
 
     /**
      * Applies the changes that were made in a copy of this text, for instance in a form. Changes that others have made since are kept. The
-     * copies are compared word by word. Applying the same pair twice inserts its new text twice.
+     * copies are compared word by word. Applying the same pair twice inserts its new text twice. Reads the whole text.
      *
      * @param before the original copy
      * @param after the changed copy

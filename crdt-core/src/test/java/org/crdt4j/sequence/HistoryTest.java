@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -225,5 +227,65 @@ class HistoryTest {
         String left =
                 text.value().chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
         assertEquals(inserted.toString(), left, "seed " + seed);
+    }
+
+    /** Later edits of a step remove what earlier ones inserted, so restored elements are renamed within the step and in all others. */
+    @Property(tries = 40)
+    void stepsOfManyEdits_areUndoneAndRedoneExactly(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Text text = text(1);
+        text.append("abcdefghijklmnopqrstuvwxyz".repeat(3));
+        History history = new History();
+        List<String> values = new ArrayList<>(List.of(text.value()));
+        for (int step = 0; step < 6; step++) {
+            text.recordIn(history, () -> {
+                for (int edit = 1 + random.nextInt(20); edit > 0; edit--) {
+                    int start = random.nextInt(text.length());
+                    int end = Math.min(text.length(), start + 1 + random.nextInt(6));
+                    text.replace(start, end, Integer.toString(100 + random.nextInt(9_000)));
+                }
+            });
+            values.add(text.value());
+        }
+        int now = values.size() - 1;
+        for (int walk = 0; walk < 8; walk++) {
+            int goal = random.nextInt(values.size());
+            while (now != goal) {
+                if (goal < now) {
+                    text.undo(history);
+                    now--;
+                } else {
+                    text.redo(history);
+                    now++;
+                }
+                assertEquals(values.get(now), text.value(), "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void undoOfAReplaceAll_allocatesInProportionToIt() {
+        long few = allocatedByUndo(100);
+        long many = allocatedByUndo(1_600);
+
+        assertTrue(many < 2 * 16 * few, few + " bytes for 100 replacements, " + many + " for 1,600");
+    }
+
+    private static long allocatedByUndo(int places) {
+        Text text = text(1);
+        String original = "one fish, ".repeat(places);
+        text.append(original);
+        History history = new History();
+        text.recordIn(history, () -> {
+            for (int place = 0; place < places; place++) {
+                text.replace(10 * place + 4, 10 * place + 8, "bird");
+            }
+        });
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        text.undo(history);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertEquals(original, text.value());
+        return allocated;
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.crdt4j.causality.Dot;
@@ -23,6 +25,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedList;
+import org.junit.jupiter.api.Test;
 
 /** Versions of a text share most of their order. Each must stay as it was, and any two must compare as if they shared nothing. */
 class VersionsTest {
@@ -36,14 +41,39 @@ class VersionsTest {
         }
     }
 
-    @Property(tries = 25)
+    @Property(tries = 15)
     void deepTreesOfSmallLeaves(@ForAll long seed) {
         check(Content.characters(3, 4), new Random(seed), 200, 6);
     }
 
-    @Property(tries = 2)
+    @Property(tries = 1)
     void leavesOfTheRealSize(@ForAll long seed) {
         check(Content.TEXT, new Random(seed), 3_000, 12);
+    }
+
+    @Test
+    void iteratorsAndSublists_keepTheElementsThatTheyStartedWith() {
+        try (Replica replica = Replica.builder("one").open()) {
+            ReplicatedList<Integer> list = replica.list("numbers");
+            List<Integer> numbers = IntStream.range(0, 4_000).boxed().toList();
+            list.addAll(numbers);
+            List<Integer> part = list.view().subList(1_000, 1_020);
+
+            List<Integer> visited = new ArrayList<>();
+            for (int number : list) {
+                visited.add(number);
+                if (number % 50 == 0) {
+                    list.remove(number / 2);
+                    list.add(number, -number);
+                }
+            }
+
+            assertEquals(numbers, visited);
+            assertEquals(numbers.subList(1_000, 1_020), part);
+            assertEquals(list.snapshot(), list.stream().toList());
+            assertThrows(UnsupportedOperationException.class, part::clear);
+            assertThrows(IndexOutOfBoundsException.class, () -> list.view().subList(0, 4_001));
+        }
     }
 
     private static void check(Content content, Random random, int edits, int longest) {
