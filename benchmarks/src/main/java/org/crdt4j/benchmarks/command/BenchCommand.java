@@ -74,7 +74,7 @@ public final class BenchCommand {
                 yield EXIT_DONE;
             }
             case CHECK -> check(request);
-            case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, NETWORK -> measure(request);
+            case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, NETWORK -> measure(request);
         };
     }
 

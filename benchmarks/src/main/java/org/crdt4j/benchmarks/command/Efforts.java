@@ -32,6 +32,9 @@ final class Efforts {
     /** The path of an update is long: with two cores, the JVM needs three seconds to compile it. */
     private static final Effort UPDATES = new Effort(1, 9, 7, 400, 2 * GIB);
 
+    private static final Effort CHANGES = new Effort(1, 7, 5, 400, 2 * GIB);
+    private static final Effort BARE_CHANGES = new Effort(1, 4, 7, 250, 2 * GIB);
+
     private static final Effort QUICK_OBJECTS = new Effort(1, 2, 3, 250, 2 * GIB);
 
     private final Request.Mode mode;
@@ -84,6 +87,10 @@ final class Efforts {
     Effort updates(int size) {
         Effort effort = of(QUICK_OBJECTS, UPDATES);
         return size >= MILLION ? effort.withHeap(5 * GIB) : effort;
+    }
+
+    Effort changes(boolean isStandAlone) {
+        return of(QUICK_OBJECTS, isStandAlone ? BARE_CHANGES : CHANGES);
     }
 
     private Effort of(Effort quick, Effort full) {

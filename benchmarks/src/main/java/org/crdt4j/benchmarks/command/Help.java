@@ -14,7 +14,8 @@ final class Help {
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
-          --updates        one update through a replica (W12), beside the released version; about four minutes
+          --updates        one update through a replica (W12), beside 0.1.0; about four minutes
+          --changes        one change of a large object (W13), beside 0.2.0; under five minutes
           --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the newest stored one, and
                            beyond the noise

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.crdt4j.benchmarks.change.Release;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Section;
 import org.crdt4j.benchmarks.workload.Contender;
@@ -24,6 +25,7 @@ final class Plan {
     private static final int[] VALUE_BYTES = {1 << 10, 64 << 10};
     private static final int SMALL = 1_000;
     private static final int LARGE = 100_000;
+    private static final int CHARACTERS = 300_000;
     private static final int MILLION = 1_000_000;
     private static final int OPERATIONS = 1_000_000;
     private static final int SMOKE_OPERATIONS = 10_000;
@@ -84,6 +86,7 @@ final class Plan {
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
             case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
+            case CHANGES -> changes(measure);
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
         }
     }
@@ -221,6 +224,16 @@ final class Plan {
         }
     }
 
+    private void changes(Measure measure) {
+        int size = isSmoke() ? SMALL : measure.name().contains("KEYSTROKE") ? CHARACTERS : LARGE;
+        for (Release release : Release.values()) {
+            steps.add(new Step(
+                    measure,
+                    Map.of("contender", release.name(), "size", "" + size),
+                    efforts.changes(measure.name().contains("BARE"))));
+        }
+    }
+
     private void worst(Measure measure) {
         for (int size : WorstCases.sizes(measure, isSmoke())) {
             for (String shape : WorstCases.shapes(measure)) {
@@ -263,6 +276,9 @@ final class Plan {
         if (wantsOneOf(Measure.OBJECT_HEAP)) {
             List<Integer> sizes = ManyObjects.sizes(request.mode());
             probes.add(Probe.replicas(sizes.stream().map(size -> "" + size).toList()));
+        }
+        if (wantsOneOf(Measure.CHANGE_KEYSTROKE_BYTES)) {
+            probes.add(Probe.CHANGES);
         }
         if (wantsOneOf(Measure.STORED_BYTES)) {
             probes.add(Probe.storage(request.mode() == Request.Mode.FULL ? MILLION : LARGE));

@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.command;
 
 import java.util.List;
+import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
@@ -33,6 +34,10 @@ record Probe(String title, String main, List<String> arguments, double seconds) 
 
     /** Bytes and heap of a text. */
     static final Probe TEXTS = new Probe("bytes and heap of a text", TextSizes.class.getName(), List.of(), 15);
+
+    /** The bytes of W13. */
+    static final Probe CHANGES =
+            new Probe("bytes for peers that are behind", ChangeProbe.class.getName(), List.of(), 10);
 
     /** W11. */
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);

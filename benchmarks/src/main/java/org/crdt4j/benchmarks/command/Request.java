@@ -41,6 +41,8 @@ record Request(
         REPLICA,
         /** Single updates through a replica. */
         UPDATES,
+        /** Small changes of large objects. */
+        CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
         /** Updates the pages and pictures of the stored runs. */
@@ -57,6 +59,7 @@ record Request(
                 case WORST -> Section.Kind.WORST;
                 case REPLICA -> Section.Kind.REPLICA;
                 case UPDATES -> Section.Kind.UPDATES;
+                case CHANGES -> Section.Kind.CHANGES;
                 case NETWORK -> Section.Kind.NETWORK;
                 default -> Section.Kind.WORKLOADS;
             };
@@ -78,6 +81,7 @@ record Request(
             "--worst", Task.WORST,
             "--replica", Task.REPLICA,
             "--updates", Task.UPDATES,
+            "--changes", Task.CHANGES,
             "--network", Task.NETWORK,
             "--docs", Task.DOCS,
             "--check", Task.CHECK,

@@ -20,6 +20,7 @@ final class Contenders {
             case "KOFRE" -> "Kofre";
             case "ATOMIX" -> "Atomix";
             case "JGROUPS" -> "JGroups";
+            case "RELEASE_0_2" -> "0.2.0";
             case "LOST_0" -> "ours, nothing lost";
             case "LOST_10" -> "ours, 10 % lost";
             case "LOST_30" -> "ours, 30 % lost";

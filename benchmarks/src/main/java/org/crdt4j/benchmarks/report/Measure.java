@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.report;
 
+import static org.crdt4j.benchmarks.report.Section.CHANGES;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
@@ -168,6 +169,33 @@ public enum Measure {
     UPDATE_ADD_PUSHED(UPDATES, "W12", "add, with a message for peers", "W12Update.addPushed"),
     UPDATE_PUT(UPDATES, "W12", "put into one of N maps", "W12Update.put"),
     UPDATE_RECEIVE(UPDATES, "W12", "receive the increment of a peer", "W12Update.receive"),
+
+    CHANGE_NESTED_ADD(CHANGES, "W13", "add to a set in a mapOf", "W13Change.nestedAdd"),
+    CHANGE_TRANSACTION(CHANGES, "W13", "a transaction: an increment and an add", "W13Change.transaction"),
+    CHANGE_NESTED_PUT_PUSHED(
+            CHANGES, "W13", "put into a map in a mapOf, pushed to a peer's listener", "W13Change.nestedPutPushed"),
+    CHANGE_PUT_AND_DIGEST(CHANGES, "W13", "a put and a digest", "W13Change.putAndDigest"),
+    CHANGE_PUT_AND_CATCH_UP(CHANGES, "W13", "a put, deltasSince and receive", "W13Change.putAndCatchUp"),
+    CHANGE_KEYSTROKE_IN_TRANSACTION(CHANGES, "W13", "a keystroke in a transaction", "W13Change.keystrokeInTransaction"),
+    CHANGE_KEYSTROKE_AMONG_MARKS(
+            CHANGES, "W13", "a keystroke in a rich text with a listener", "W13Change.keystrokeAmongMarks"),
+    CHANGE_KEYSTROKE_BYTES(CHANGES, "W13", "bytes for a peer that is one keystroke behind", "change-keystroke-bytes"),
+    CHANGE_NEWCOMER_BYTES(CHANGES, "W13", "bytes for a new replica after N transactions", "change-newcomer-bytes"),
+    CHANGE_DATA_BYTES(CHANGES, "W13", "the same data, written without transactions", "change-data-bytes"),
+    CHANGE_INCREMENT(CHANGES, "W13", "increment", "W13Change.increment"),
+    CHANGE_ADD(CHANGES, "W13", "add", "W13Change.add"),
+    CHANGE_PUT(CHANGES, "W13", "put", "W13Change.put"),
+    CHANGE_CONTAINS(CHANGES, "W13", "contains", "W13Change.contains"),
+    CHANGE_GET(CHANGES, "W13", "get", "W13Change.get"),
+    CHANGE_KEYSTROKE(CHANGES, "W13", "a keystroke", "W13Change.keystroke"),
+    CHANGE_BARE_INCREMENT(CHANGES, "W13", "stand-alone: increment", "W13Change.bareIncrement"),
+    CHANGE_BARE_ADD(CHANGES, "W13", "stand-alone: add", "W13Change.bareAdd"),
+    CHANGE_BARE_PUT(CHANGES, "W13", "stand-alone: put", "W13Change.barePut"),
+    CHANGE_BARE_CONTAINS(CHANGES, "W13", "stand-alone: contains", "W13Change.bareContains"),
+    CHANGE_BARE_GET(CHANGES, "W13", "stand-alone: get", "W13Change.bareGet"),
+    CHANGE_BARE_KEYSTROKE(CHANGES, "W13", "stand-alone: a keystroke", "W13Change.bareKeystroke"),
+    CHANGE_BARE_DELTA_JOIN(CHANGES, "W13", "stand-alone: an add, and the join of its delta", "W13Change.bareDeltaJoin"),
+    CHANGE_BARE_STATE_JOIN(CHANGES, "W13", "stand-alone: join of two states", "W13Change.bareStateJoin"),
 
     STORED_UPDATES(STORAGE, "storage", "updates a second, N threads", "stored-updates"),
     STORED_SNAPSHOT(STORAGE, "storage", "snapshot of N objects, while they change", "stored-snapshot"),

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The tables without peers: causal delivery, moves in a tree, worst cases. */
+/** The tables without peers: causal delivery, moves in a tree, changes of large objects, worst cases. */
 final class OwnTables {
 
     private static final Map<String, String> ORDERS = new LinkedHashMap<>();
@@ -127,6 +127,22 @@ final class OwnTables {
         // Rounds to three digits, since the measurements are not more precise.
         double unit = Math.pow(10, Math.max(0, Math.floor(Math.log10(rate)) - 2));
         return Math.round(Math.round(rate / unit) * unit);
+    }
+
+    /** Changes of large objects, compared with 0.2.0. */
+    static Grid changes(Results results) {
+        String released = "RELEASE_0_2";
+        String name = Contenders.name(released);
+        Grid grid = new Grid(2, List.of("", "work", "N", "ours", name, "ours / " + name));
+        for (Comparison.Row row : new Comparison(results.figures(Section.CHANGES)).rows()) {
+            List<String> cells = Table.start(row);
+            for (String contender : List.of(Comparison.OURS, released)) {
+                cells.add(row.figure(contender).map(Quantity::of).orElse(""));
+            }
+            cells.add(Table.ratio(row.ratio(Comparison.OURS, released)));
+            grid.add(cells);
+        }
+        return grid;
     }
 
     /** The worst cases compared with the benign ones and the floor. */

@@ -60,6 +60,7 @@ final class PerformancePage {
             case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
             case "objects" -> figures(Section.OBJECTS);
             case "updates" -> figures(Section.UPDATES);
+            case "changes" -> table(Section.CHANGES, OwnTables::changes);
             case "storage" -> figures(Section.STORAGE);
             case "pair" -> table(Section.PAIR, NetworkTables::pair);
             case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);

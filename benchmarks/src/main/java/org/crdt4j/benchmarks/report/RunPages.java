@@ -63,6 +63,7 @@ public final class RunPages {
         section(text, "Allocated bytes an operation", plain(table.allocation()));
         section(text, "Causal delivery (W9)", plain(OwnTables.delivery(run.results())));
         section(text, "Moves in a tree, a second", plain(OwnTables.tree(run.results())));
+        section(text, Section.CHANGES.title(), plain(OwnTables.changes(run.results())));
         section(text, "Worst cases", plain(OwnTables.worst(run.results())));
         section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(run.results())));
         section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(run.results())));
@@ -107,6 +108,7 @@ public final class RunPages {
         append(text, "Bytes allocated an operation", markdown(table.allocation()));
         append(text, "Causal delivery (W9)", markdown(OwnTables.delivery(run.results())));
         append(text, "Moves in a tree, a second", markdown(OwnTables.tree(run.results())));
+        append(text, Section.CHANGES.title(), markdown(OwnTables.changes(run.results())));
         append(text, "Worst cases", markdown(OwnTables.worst(run.results())));
         append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(run.results())));
         append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(run.results())));

@@ -25,6 +25,8 @@ public enum Section {
     OBJECTS(Kind.REPLICA, "A replica of N objects (W10)"),
     /** W12: one update through a handle, or received from a peer. */
     UPDATES(Kind.UPDATES, "One update through a replica (W12)"),
+    /** W13: one small change of a large object. */
+    CHANGES(Kind.CHANGES, "One change of a large object (W13)"),
     /** A replica with durable storage. */
     STORAGE(Kind.REPLICA, "Durable storage"),
     /** W11. */
@@ -64,6 +66,8 @@ public enum Section {
         REPLICA("-replica"),
         /** Single updates through a replica. */
         UPDATES("-updates"),
+        /** Small changes of large objects. */
+        CHANGES("-changes"),
         /** Nodes on real sockets. */
         NETWORK("-network"),
         /** Nodes on virtual time; a test in crdt-net generates the figures. */

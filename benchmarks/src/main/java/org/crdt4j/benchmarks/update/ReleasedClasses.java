@@ -10,40 +10,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Loads the released version of the library, next to the current one in the same process. */
-final class ReleasedClasses extends URLClassLoader {
+/** Loads a released version of the library, next to the current one in the same process. */
+public final class ReleasedClasses extends URLClassLoader {
 
-    private static final Path RELEASE = Path.of("released", "0.1.0");
+    private static final Path RELEASES = Path.of("released");
 
-    private ReleasedClasses(URL[] classes) {
+    private final Class<?> shared;
+
+    private ReleasedClasses(URL[] classes, Class<?> shared) {
         super(classes, ReleasedClasses.class.getClassLoader());
+        this.shared = shared;
     }
 
-    /** Runs {@link ReplicaUpdates} with the released classes. */
-    static Updates updates() throws IOException, ReflectiveOperationException {
+    /**
+     * Loads a program with the classes of a release.
+     *
+     * @param shared the interface of the program, which uses only types of the JDK
+     * @param program a class that calls only methods of that release
+     */
+    public static <T> Class<? extends T> load(String version, Class<T> shared, Class<? extends T> program)
+            throws IOException, ReflectiveOperationException {
         List<URL> classes = new ArrayList<>();
-        try (Stream<Path> jars = Files.list(release())) {
+        try (Stream<Path> jars = Files.list(releases().resolve(version))) {
             for (Path jar :
                     jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 classes.add(jar.toUri().toURL());
             }
         }
-        classes.add(ReplicaUpdates.class.getProtectionDomain().getCodeSource().getLocation());
+        classes.add(program.getProtectionDomain().getCodeSource().getLocation());
         // Stays open while the program is in use, since it loads classes on demand.
-        ReleasedClasses loader = new ReleasedClasses(classes.toArray(URL[]::new));
-        return (Updates) loader.loadClass(ReplicaUpdates.class.getName())
-                .getConstructor()
-                .newInstance();
+        ReleasedClasses loader = new ReleasedClasses(classes.toArray(URL[]::new), shared);
+        return loader.loadClass(program.getName()).asSubclass(shared);
     }
 
     /* Benchmarks run in the root of the checkout, tests in a module. */
-    private static Path release() {
-        return Files.isDirectory(RELEASE) ? RELEASE : Path.of("..").resolve(RELEASE);
+    private static Path releases() {
+        return Files.isDirectory(RELEASES) ? RELEASES : Path.of("..").resolve(RELEASES);
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith("org.crdt4j.") || name.equals(Updates.class.getName())) {
+        if (!name.startsWith("org.crdt4j.") || name.equals(shared.getName())) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

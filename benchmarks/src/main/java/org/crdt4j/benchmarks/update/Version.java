@@ -9,7 +9,7 @@ public enum Version {
     OURS,
     /** Plain collections. */
     FLOOR,
-    /** A replica of the released version. */
+    /** A replica of 0.1.0. */
     RELEASED;
 
     /** Creates the given number of objects of each type. */
@@ -17,7 +17,10 @@ public enum Version {
         Updates updates = switch (this) {
             case OURS -> new ReplicaUpdates();
             case FLOOR -> new PlainUpdates();
-            case RELEASED -> ReleasedClasses.updates();
+            case RELEASED ->
+                ReleasedClasses.load("0.1.0", Updates.class, ReplicaUpdates.class)
+                        .getConstructor()
+                        .newInstance();
         };
         updates.open(size, isPushed);
         return updates;

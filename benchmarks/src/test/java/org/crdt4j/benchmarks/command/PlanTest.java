@@ -64,6 +64,7 @@ class PlanTest {
         plan("--worst").steps().forEach(step -> made.add(step.measure()));
         plan("--replica").steps().forEach(step -> made.add(step.measure()));
         plan("--updates").steps().forEach(step -> made.add(step.measure()));
+        plan("--changes").steps().forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
         }
@@ -109,8 +110,17 @@ class PlanTest {
     }
 
     @Test
+    void changes_takeUnderFiveMinutes_besideTheRelease() throws BenchException {
+        Plan plan = plan("--changes");
+        assertEquals(Set.of("OURS", "RELEASE_0_2"), values(plan, Measure.CHANGE_NESTED_ADD, "contender"));
+        assertEquals(Set.of("300000"), values(plan, Measure.CHANGE_KEYSTROKE_AMONG_MARKS, "size"));
+        assertEquals(List.of(Probe.CHANGES), plan.probes());
+        assertTrue(plan.seconds() < TEN_MINUTES / 2, () -> "it takes " + Durations.text(plan.seconds()));
+    }
+
+    @Test
     void smoke_startsNoProcess() throws BenchException {
-        for (String task : List.of("--machine=x", "--curves", "--worst", "--replica", "--updates")) {
+        for (String task : List.of("--machine=x", "--curves", "--worst", "--replica", "--updates", "--changes")) {
             Plan plan = plan("--smoke", task);
             assertFalse(plan.steps().isEmpty());
             assertTrue(plan.probes().isEmpty());

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.change;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.crdt4j.benchmarks.report.Figure;
+import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.benchmarks.report.Section;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of W13, and the classes that it is compared with. */
+class ChangeProbeTest {
+
+    @Test
+    void bytes_areCountedForBothVersions() throws Exception {
+        List<Figure> figures = new Results(ChangeProbe.count(1_000, 10)).figures(Section.CHANGES);
+        assertEquals(6, figures.size());
+        figures.forEach(figure -> assertTrue(figure.value() > 0, figure::toString));
+    }
+
+    @Test
+    void release_runsWithItsOwnClasses() throws Exception {
+        Class<?> released =
+                Release.RELEASE_0_2.changes().getClass().getClassLoader().loadClass(Replica.class.getName());
+        assertNotSame(Replica.class, released);
+        String jar =
+                released.getProtectionDomain().getCodeSource().getLocation().getPath();
+        assertTrue(jar.endsWith("released/0.2.0/crdt-core.jar"), jar);
+    }
+}
