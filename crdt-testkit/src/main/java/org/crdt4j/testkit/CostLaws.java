@@ -26,7 +26,7 @@ import org.crdt4j.testkit.CostRun.Way;
  *
  * <p>Each change is made to an object of 500 elements and to one of 8,000: plain, in a transaction, with a listener, with undo, after a
  * snapshot or an iterator, with a digest, at a receiver, and in {@code deltasSince} for a peer that lacks only this change. A type with dots
- * is also checked as a large child of a {@code mapOf}, and as a small child among many keys.
+ * is also checked as a large child of a {@code mapOf}, and as a small child among 500 and 4,000 keys.
  *
  * <p>The law compares allocated bytes and the bytes of messages, so it needs no clock and no idle machine. The large object may take one
  * and a half times as much, plus 2 KiB of allocation and 16 bytes of messages. Costs may be amortised: three changes of thirteen may take
@@ -43,6 +43,11 @@ public final class CostLaws<T> {
     private static final String ADD = "add";
     private static final int SMALL = 500;
     private static final int LARGE = 8_000;
+
+    /* smaller, since these take longer: filling a container, and changes that read everything */
+    private static final int MANY_KEYS = 4_000;
+    private static final int LARGE_IF_READ_WHOLE = 2_000;
+
     private static final int ROUNDS = 13;
     private static final int EXPENSIVE_ROUNDS = 3;
 
@@ -149,15 +154,16 @@ public final class CostLaws<T> {
             throw new LawViolation(
                     LAW,
                     "an operation on " + name + " costs what it changes",
-                    "about the same bytes allocated and sent at " + SMALL + " and at " + LARGE + " elements",
+                    "about the same bytes allocated and sent in a small object and in a large one",
                     "more:\n    " + String.join("\n    ", findings));
         }
     }
 
     private void check(Placement<T> placement, boolean amongMany, List<String> findings) {
         String where = placement.name() + (amongMany ? " among many" : "") + ", ";
+        int size = amongMany ? MANY_KEYS : readsWhole ? LARGE_IF_READ_WHOLE : LARGE;
         try (Sample small = new Sample(placement, SMALL, amongMany);
-                Sample large = new Sample(placement, LARGE, amongMany)) {
+                Sample large = new Sample(placement, size, amongMany)) {
             Map<String, Function<Sample, Consumer<T>>> all = new LinkedHashMap<>();
             all.put(ADD, Sample::addition);
             changes.forEach((description, change) -> all.put(description, sample -> sample.next(change)));
@@ -166,7 +172,7 @@ public final class CostLaws<T> {
                     .toList();
             all.forEach((description, change) -> {
                 for (Way way : ways) {
-                    int factor = readsWhole && way.includesWriter() ? LARGE / SMALL : 1;
+                    int factor = readsWhole && way.includesWriter() ? size / SMALL : 1;
                     compare(small, large, factor, sample -> sample.run.measure(way, change.apply(sample)))
                             .ifPresent(costs -> findings.add(where + description + ", " + way + ": " + costs));
                 }

@@ -23,7 +23,7 @@
  * examples; docs/own-types.md explains it, and how to use it in a replica.
  *
  * <p>Start at {@link org.crdt4j.testkit.Subject} and {@link org.crdt4j.testkit.Laws}; operation-based types use {@link
- * org.crdt4j.testkit.OperationLaws}.
+ * org.crdt4j.testkit.OperationLaws}. {@link org.crdt4j.testkit.CostLaws} checks that an operation costs what it changes.
  */
 @NullMarked
 package org.crdt4j.testkit;

@@ -13,6 +13,7 @@ import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.LatticeVariable;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testkit.CostLaws;
 import org.crdt4j.testkit.LawViolation;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.SmallScope;
@@ -42,6 +43,16 @@ final class OwnTypeTest {
         // snippet: own-small-scope
         SmallScope.Counts all = SmallScope.of(subject, List.of(7L, 9L)).check(3);
         System.out.println(all.schedules() + " schedules"); // 986 schedules
+        // end
+    }
+
+    @Test
+    void highScore_costsWhatItChanges() {
+        // snippet: own-costs
+        CostLaws.of(HighScore.TYPE, (score, n) -> score.raise(2L * n)) // adds element n
+                .change("a lower score", (score, n) -> score.raise(n)) // also overwrites, removals
+                .query("value", HighScore::value) // must be cheap after a change
+                .check();
         // end
     }
 
