@@ -97,7 +97,7 @@ final class BuiltinCosts {
     private static final String LINE = "The quick brown fox jumps again.\n";
     private static final int WIDTH = LINE.length() - 1;
 
-    /* an element that is there at both sizes: the law changes only the first half of the small one, and every 16th of the large one */
+    /* an element that the law does not remove */
     private static final int KEPT = 499;
 
     private static final Duration LEASE = Duration.ofMinutes(1);

@@ -100,7 +100,7 @@ public final class CostLaws<T> {
     /**
      * Adds a change to check, such as an overwrite or a removal. Changes are checked in the order in which they are added.
      *
-     * @param change changes the element with the given number, which is in the first half of the object; it gets no number twice
+     * @param change changes the element with the given number, which is below 250; it gets no number twice
      */
     public CostLaws<T> change(String description, ObjIntConsumer<? super T> change) {
         if (description.equals(ADD)
@@ -199,13 +199,12 @@ public final class CostLaws<T> {
     /** An object of one size, filled once for all changes and ways. */
     private final class Sample implements AutoCloseable {
         private final CostRun<T> run;
-        private final int elements;
         private final Map<ObjIntConsumer<? super T>, Integer> made = new HashMap<>();
         private int added;
 
         Sample(Placement<T> placement, int size, boolean amongMany) {
             run = new CostRun<>(placement, codec);
-            elements = amongMany ? SMALL : size;
+            int elements = amongMany ? SMALL : size;
             for (int neighbour = 0; amongMany && neighbour < size; neighbour++) {
                 run.prepareNeighbour(neighbour, object -> add.accept(object, 0));
             }
@@ -222,9 +221,9 @@ public final class CostLaws<T> {
             return object -> add.accept(object, number);
         }
 
-        /* the same places at both sizes, spread over the first half, which removals cannot use up */
+        /* The same elements at both sizes, so that costs which depend on earlier changes nearby, such as splitting a leaf, are equal. */
         Consumer<T> next(ObjIntConsumer<? super T> change) {
-            int number = made.merge(change, 1, Integer::sum) * STRIDE % (SMALL / 2) * (elements / SMALL);
+            int number = made.merge(change, 1, Integer::sum) * STRIDE % (SMALL / 2);
             return object -> change.accept(object, number);
         }
 
