@@ -16,6 +16,7 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpCounterMap<K>
         implements OpCrdt<OpCounterMap.Add<K>, KeyedSums<K>, MapChange<K, ValueChange<BigInteger>>> {
 
-    /* counts holds the sums over all parts. The map of a part is shared with the latest state until the part counts again. */
+    /* counts holds the sums over all parts. */
 
     private static final OpType<OpCounterMap<Object>, Add<Object>, KeyedSums<Object>> TYPE = new OpType<>(
             "op-counter-map",
@@ -55,27 +56,22 @@ public final class OpCounterMap<K>
     private static final class Live<K> {
 
         private long last;
-        private Map<K, BigInteger> sums;
-        private boolean isShared;
+        private final LayeredMap<K, BigInteger> sums;
 
         Live(KeyedSums.Part<K> part) {
             last = part.last();
-            sums = part.sums();
-            isShared = true;
+            sums = new LayeredMap<>(part.sums());
         }
 
         void add(Map<K, Long> amounts, long operation) {
-            if (isShared && !amounts.isEmpty()) {
-                sums = new HashMap<>(sums);
-                isShared = false;
-            }
-            amounts.forEach((key, amount) -> sums.merge(key, BigInteger.valueOf(amount), BigInteger::add));
+            amounts.forEach((key, amount) -> sums.put(
+                    key,
+                    Objects.requireNonNullElse(sums.get(key), BigInteger.ZERO).add(BigInteger.valueOf(amount))));
             last = operation;
         }
 
         KeyedSums.Part<K> part() {
-            isShared = true;
-            return new KeyedSums.Part<>(last, sums);
+            return new KeyedSums.Part<>(last, sums.snapshot());
         }
     }
 
@@ -219,7 +215,7 @@ public final class OpCounterMap<K>
         }
     }
 
-    /** Returns the totals of each replica. Takes O(replicas); a replica that counts again then copies its totals once. */
+    /** Returns the totals of each replica. Takes O(replicas). */
     @Override
     public KeyedSums<K> state() {
         Map<ReplicaId, KeyedSums.Part<K>> state = new HashMap<>();

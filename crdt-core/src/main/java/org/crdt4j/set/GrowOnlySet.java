@@ -22,6 +22,8 @@ import org.crdt4j.crdt.SetChange;
  * the elements that a peer lacks cannot be determined and the peer gets the whole state. Elements need {@code equals} and {@code hashCode}
  * and must not be changed while they are in the set. Not thread-safe.
  *
+ * <p>Snapshots share their elements with the set. If they alternate with changes, lookups and changes take O(log n), amortised.
+ *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
  *
  * @param <E> the elements
@@ -70,7 +72,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
         return live.view();
     }
 
-    /** Returns the current elements. Takes O(1); the next change then copies the set once. */
+    /** Returns the current elements. Takes O(1). */
     @Override
     public Set<E> value() {
         return live.snapshot().all();
@@ -125,7 +127,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
         return super.inOneDelta(mutators);
     }
 
-    /** Returns the whole state. Takes O(1); the next change then copies the set once. */
+    /** Returns the whole state. Takes O(1). */
     @Override
     public Elements<E> state() {
         return live.snapshot();

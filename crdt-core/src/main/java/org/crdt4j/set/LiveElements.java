@@ -2,21 +2,21 @@
 package org.crdt4j.set;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Set;
+import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.LiveSet;
 import org.jspecify.annotations.Nullable;
 
-/** Elements that are edited in place until a snapshot is taken; the next edit then copies them once. Not thread-safe. */
+/** Elements that are edited in place, and shared with their snapshots. Not thread-safe. */
 final class LiveElements<E> {
 
-    /* the snapshot, if there is one, shares the set, which must then no longer be changed */
+    private final LayeredMap<E, Boolean> elements = new LayeredMap<>();
 
-    private Set<E> elements = new HashSet<>();
+    /* null after a change */
     private @Nullable Elements<E> snapshot;
 
     boolean contains(Object element) {
-        return elements.contains(element);
+        return elements.get(element) != null;
     }
 
     int size() {
@@ -25,41 +25,38 @@ final class LiveElements<E> {
 
     /** Returns the current elements, for immediate reading. */
     Set<E> now() {
-        return elements;
+        return elements.now().keySet();
     }
 
     /** Returns a read-only view that follows all changes. */
     Set<E> view() {
-        return new LiveSet<>(() -> Collections.unmodifiableSet(elements).iterator(), this::size, this::contains);
+        return new LiveSet<>(() -> Collections.unmodifiableSet(now()).iterator(), this::size, this::contains);
     }
 
     /** Returns whether the element was absent. */
     boolean add(E element) {
-        boolean isNew = !elements.contains(element);
+        boolean isNew = !contains(element);
         if (isNew) {
-            edit().add(element);
+            elements.put(element, true);
+            snapshot = null;
         }
         return isNew;
     }
 
     /** Returns whether the element was present. */
     boolean remove(E element) {
-        return elements.contains(element) && edit().remove(element);
-    }
-
-    private Set<E> edit() {
-        if (snapshot != null) {
-            elements = new HashSet<>(elements);
+        boolean wasPresent = elements.remove(element);
+        if (wasPresent) {
             snapshot = null;
         }
-        return elements;
+        return wasPresent;
     }
 
     /** Returns the elements as an immutable value. Takes O(1). */
     Elements<E> snapshot() {
         Elements<E> taken = snapshot;
         if (taken == null) {
-            taken = Elements.wrap(elements);
+            taken = Elements.wrap(elements.snapshot().keySet());
             snapshot = taken;
         }
         return taken;

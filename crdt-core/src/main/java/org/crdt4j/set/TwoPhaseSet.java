@@ -28,6 +28,8 @@ import org.crdt4j.crdt.WireInput;
  * determined, so it gets the whole state. Elements need {@code equals} and {@code hashCode} and must not be changed while they are in the
  * set. Not thread-safe.
  *
+ * <p>Snapshots share their elements with the set. If they alternate with changes, lookups and changes take O(log n), amortised.
+ *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011. There, only a
  * present element can be removed; here, a remove need not wait for its add.
  *
@@ -91,7 +93,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return present.view();
     }
 
-    /** Returns the current elements. Takes O(1); the next change then copies the set once. */
+    /** Returns the current elements. Takes O(1). */
     @Override
     public Set<E> value() {
         return present.snapshot().all();
@@ -186,7 +188,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return super.inOneDelta(mutators);
     }
 
-    /** Returns the whole state. Takes O(1); the next change then copies the sets once. */
+    /** Returns the whole state. Takes O(1). */
     @Override
     public Phases<E> state() {
         return new Phases<>(present.snapshot(), removed.snapshot());
