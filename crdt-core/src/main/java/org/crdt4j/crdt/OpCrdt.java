@@ -43,6 +43,16 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
     void effect(Tagged<O> operation);
 
     /**
+     * Runs code that applies operations which have arrived together. Override it to report their combined change once, if a report for
+     * each of them would take longer.
+     *
+     * @param effects calls {@link #effect} and {@link #join}
+     */
+    default void inOneReport(Runnable effects) {
+        effects.run();
+    }
+
+    /**
      * Returns the effect of all operations applied here, to be stored across restarts and to initialise a new replica. Keep it with the
      * version of the delivery at the same moment, since the operations up to that version must not be applied again.
      *

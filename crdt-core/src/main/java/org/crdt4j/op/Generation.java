@@ -6,9 +6,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
@@ -36,13 +39,16 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     final T object;
     final CausalDelivery<O> delivery;
-    private final Deque<Logged<O>> kept = new ArrayDeque<>();
+    private final Deque<Kept<O>> kept = new ArrayDeque<>();
     private final Map<Dot, Logged<O>> waiting = new HashMap<>();
     private final Map<ReplicaId, Long> events = new HashMap<>();
     private VersionVector forgotten = VersionVector.empty();
     private VersionVector stableOperations = VersionVector.empty();
     private long keptBytes;
     private boolean isCompacted;
+
+    /** A kept operation, and a number that no event of the same replica among the earlier kept ones exceeds. */
+    private record Kept<O>(Logged<O> logged, long earlier) {}
 
     Generation(T object, ReplicaId replica) {
         this.object = object;
@@ -52,7 +58,7 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     /** Returns whether there is no operation, not even a waiting one. */
     boolean isEmpty() {
-        return waiting.isEmpty() && delivery.delivered().isEmpty();
+        return waiting.isEmpty() && kept.isEmpty() && delivery.delivered().isEmpty();
     }
 
     /** Returns whether there are events of a log, in effect or waiting. */
@@ -67,11 +73,10 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     /** Applies an operation that the delivery counts as delivered. */
     void applyDelivered(Logged<O> logged) {
-        note(logged.event());
-        kept.addLast(logged);
+        kept.addLast(new Kept<>(logged, note(logged.event())));
         keptBytes += sizeOf(logged);
         while (kept.size() > OperationObject.KEPT || keptBytes > KEPT_BYTES) {
-            drop(kept.removeFirst());
+            drop(kept.removeFirst().logged);
         }
         object.effect(logged.operation());
     }
@@ -86,8 +91,13 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         forget(logged.event());
     }
 
-    private void note(Dot event) {
-        events.merge(event.replica(), event.counter(), Math::max);
+    /* returns the greatest event of that replica until now */
+    private long note(Dot event) {
+        long before = events.getOrDefault(event.replica(), 0L);
+        if (event.counter() > before) {
+            events.put(event.replica(), event.counter());
+        }
+        return before;
     }
 
     private void forget(Dot event) {
@@ -96,6 +106,12 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     /** Joins a log of this generation; returns whether it contained anything new. */
     boolean join(OperationLog<O, S> delta) {
+        boolean[] grew = new boolean[1];
+        object.inOneReport(() -> grew[0] = joinEach(delta));
+        return grew[0];
+    }
+
+    private boolean joinEach(OperationLog<O, S> delta) {
         boolean grew = joinBase(delta.base());
         for (Logged<O> logged : delta.operations()) {
             grew |= take(logged);
@@ -135,13 +151,16 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
 
     private boolean joinBase(Base<S> base) {
         base.events().forEach((origin, event) -> note(new Dot(origin, event)));
+        if (base.delivered().isEmpty()) {
+            return false; // saves O(replicas) for each single operation
+        }
         VersionVector before = delivery.delivered();
         if (!delivery.replay(base.delivered(), base.latest())) {
             return false;
         }
         forgotten = forgotten.join(base.events());
         VersionVector contained = delivery.delivered();
-        kept.removeIf(logged -> dropIfFollowed(before, contained, logged));
+        kept.removeIf(each -> dropIfFollowed(before, contained, each.logged));
         waiting.values().removeIf(logged -> dropIfIn(contained, logged));
         object.join(base.state());
         deliver();
@@ -181,7 +200,19 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
             return state();
         }
         List<Logged<O>> unseen = new ArrayList<>();
-        kept.forEach(logged -> addUnseen(logged, seen, unseen));
+        Set<ReplicaId> ahead = new HashSet<>();
+        events.forEach((replica, event) -> {
+            if (event > seen.get(replica)) {
+                ahead.add(replica);
+            }
+        });
+        for (Iterator<Kept<O>> latest = kept.descendingIterator(); latest.hasNext() && !ahead.isEmpty(); ) {
+            Kept<O> each = latest.next();
+            addUnseen(each.logged, seen, unseen);
+            if (each.earlier <= seen.get(each.logged.event().replica())) {
+                ahead.remove(each.logged.event().replica());
+            }
+        }
         waiting.values().forEach(logged -> addUnseen(logged, seen, unseen));
         return OperationLog.of(Base.none(bottom), unseen);
     }
@@ -196,15 +227,16 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         if (stable.covers(forgotten)) {
             stableOperations = stableOperations.join(notKept());
         }
-        Deque<Logged<O>> left = new ArrayDeque<>();
-        for (Logged<O> logged : kept) {
+        Deque<Kept<O>> left = new ArrayDeque<>();
+        for (Kept<O> each : kept) {
+            Logged<O> logged = each.logged;
             Tagged<O> operation = logged.operation();
             if (stable.covers(logged.event()) && isStableAfter(operation)) {
                 stableOperations = stableOperations.with(
                         operation.dot().replica(), operation.dot().counter());
                 drop(logged);
             } else {
-                left.add(logged);
+                left.add(each);
             }
         }
         kept.clear();
@@ -218,8 +250,10 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     /* returns the operations that took effect and are not kept; for each origin, the kept ones are its latest */
     private VersionVector notKept() {
         Map<ReplicaId, Long> last = new HashMap<>();
-        kept.forEach(logged -> last.putIfAbsent(
-                logged.operation().dot().replica(), logged.operation().dot().counter() - 1));
+        for (Kept<O> each : kept) {
+            Dot dot = each.logged.operation().dot();
+            last.putIfAbsent(dot.replica(), dot.counter() - 1);
+        }
         delivery.delivered().forEach(last::putIfAbsent);
         last.values().removeIf(counter -> counter == 0);
         return VersionVector.copyOf(last);
@@ -240,9 +274,10 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
             throw new IllegalStateException(
                     waiting.size() + " operations wait, but " + delivery.pending() + " are pending");
         }
-        for (Logged<O> logged : kept) {
-            if (!delivery.delivered().covers(logged.operation().dot())) {
-                throw new IllegalStateException(logged + " is kept as if it had taken effect");
+        VersionVector delivered = delivery.delivered();
+        for (Kept<O> each : kept) {
+            if (!delivered.covers(each.logged.operation().dot())) {
+                throw new IllegalStateException(each.logged + " is kept as if it had taken effect");
             }
         }
     }

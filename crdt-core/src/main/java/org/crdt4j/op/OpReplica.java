@@ -120,16 +120,23 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
     }
 
     private void deliver(@Nullable RuntimeException before) {
-        RuntimeException thrown = before;
-        for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
-            try {
-                object.effect(next);
-            } catch (RuntimeException byObserver) {
-                thrown = firstOf(thrown, byObserver);
-            }
+        @Nullable RuntimeException[] thrown = {before};
+        try {
+            object.inOneReport(() -> {
+                for (Tagged<O> next = delivery.poll(); next != null; next = delivery.poll()) {
+                    try {
+                        object.effect(next);
+                    } catch (RuntimeException byObserver) {
+                        thrown[0] = firstOf(thrown[0], byObserver);
+                    }
+                }
+            });
+        } catch (RuntimeException byObserver) {
+            thrown[0] = firstOf(thrown[0], byObserver);
         }
-        if (thrown != null) {
-            throw thrown;
+        RuntimeException first = thrown[0];
+        if (first != null) {
+            throw first;
         }
     }
 

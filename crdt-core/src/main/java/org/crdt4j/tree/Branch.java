@@ -13,6 +13,9 @@ class Branch<N, V> {
     @Nullable
     Node<N, V> last;
 
+    /** The number of nodes below; only valid while the forest counts them. */
+    int below;
+
     void forEachChild(Consumer<? super Node<N, V>> action) {
         for (Node<N, V> child = first; child != null; child = child.next) {
             action.accept(child);

@@ -24,6 +24,7 @@ final class ChangeCollector<N, V> {
     private final Forest<N, V> forest;
     private final List<Node<N, V>> noted = new ArrayList<>();
     private final Map<Node<N, V>, Boolean> visibleBefore = new HashMap<>();
+    private final Map<Node<N, V>, Boolean> reordered = new HashMap<>();
     private final List<TreeNode<N, V>> added = new ArrayList<>();
     private final List<Moved<N>> moved = new ArrayList<>();
     private final List<Renamed<N, V>> renamed = new ArrayList<>();
@@ -83,18 +84,48 @@ final class ChangeCollector<N, V> {
     }
 
     private boolean isReordered(Node<N, V> node) {
-        Branch<N, V> parent = node.parent;
-        if (parent == null || orderBefore(node) == node.order) {
+        if (orderBefore(node) == node.order) {
             return false;
         }
-        boolean[] isReordered = {false};
-        parent.forEachChild(sibling -> {
-            if (sibling != node && parentBefore(sibling) == parent) {
-                boolean wasAfter = SiblingOrder.isAfter(orderBefore(node), orderBefore(sibling));
-                isReordered[0] |= wasAfter != SiblingOrder.isAfter(node.order, sibling.order);
+        if (!reordered.containsKey(node)) {
+            findReordered(runAround(node));
+        }
+        return reordered.getOrDefault(node, false);
+    }
+
+    /* Siblings without a note have kept their order. So it is enough to compare a node with the siblings up to the nearest of those on each
+     * side. Returns these siblings in their order, except those that had another parent. */
+    private List<Node<N, V>> runAround(Node<N, V> node) {
+        Node<N, V> first = node;
+        while (first.noted != null && first.previous != null) {
+            first = first.previous;
+        }
+        List<Node<N, V>> run = new ArrayList<>();
+        for (Node<N, V> each = first; each != null; each = each == first || each.noted != null ? each.next : null) {
+            if (parentBefore(each) == node.parent) {
+                run.add(each);
             }
-        });
-        return isReordered[0];
+        }
+        return run;
+    }
+
+    /* a node is reordered if one to its left was after it, or one to its right was before it */
+    private void findReordered(List<Node<N, V>> run) {
+        SiblingOrder latest = null;
+        for (Node<N, V> each : run) {
+            boolean isPassed = SiblingOrder.isAfter(latest, orderBefore(each));
+            reordered.put(each, isPassed);
+            latest = isPassed ? latest : orderBefore(each);
+        }
+        SiblingOrder earliest = null;
+        for (int index = run.size() - 1; index >= 0; index--) {
+            Node<N, V> each = run.get(index);
+            if (SiblingOrder.isAfter(orderBefore(each), earliest)) {
+                reordered.put(each, true);
+            } else {
+                earliest = orderBefore(each);
+            }
+        }
     }
 
     private @Nullable Branch<N, V> parentBefore(Node<N, V> node) {

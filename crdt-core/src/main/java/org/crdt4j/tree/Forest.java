@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.tree.Branch.Node;
@@ -28,6 +29,8 @@ final class Forest<N, V> {
     private final Branch<N, V> trash = new Branch<>();
     private final Map<N, Node<N, V>> nodes = new HashMap<>();
     private long ranks;
+    /* counting adds O(depth) to each move, so it only starts when the size is first needed */
+    private boolean isCounting;
     private @Nullable ChangeCollector<N, V> changes;
 
     /** An operation of the log with the data needed to undo it. */
@@ -192,7 +195,32 @@ final class Forest<N, V> {
         }
     }
 
-    private static <N, V> void move(Node<N, V> node, @Nullable Branch<N, V> to, @Nullable Node<N, V> before) {
+    /** Returns the number of nodes below the root. */
+    int size() {
+        if (!isCounting) {
+            List<Node<N, V>> placed = new ArrayList<>();
+            forEachBelow(root, placed::add);
+            forEachBelow(trash, placed::add);
+            for (int index = placed.size() - 1; index >= 0; index--) {
+                Node<N, V> node = placed.get(index);
+                Objects.requireNonNull(node.parent).below += node.below + 1;
+            }
+            isCounting = true;
+        }
+        return root.below;
+    }
+
+    private static <N, V> void count(@Nullable Branch<N, V> lowest, int added) {
+        for (Branch<N, V> at = lowest; at != null; at = at instanceof Node<N, V> node ? node.parent : null) {
+            at.below += added;
+        }
+    }
+
+    private void move(Node<N, V> node, @Nullable Branch<N, V> to, @Nullable Node<N, V> before) {
+        if (isCounting) {
+            count(node.parent, -(node.below + 1));
+            count(to, node.below + 1);
+        }
         if (node.parent != null) {
             node.parent.remove(node);
         }
@@ -283,6 +311,7 @@ final class Forest<N, V> {
 
     private void checkChildren(Branch<N, V> branch) {
         Node<N, V> before = null;
+        int below = 0;
         for (Node<N, V> child = branch.first; child != null; child = child.next) {
             if (child.parent != branch || child.previous != before || nodes.get(child.id) != child) {
                 throw new IllegalStateException("node " + child.id + " is not where its parent has it");
@@ -291,6 +320,10 @@ final class Forest<N, V> {
                 throw new IllegalStateException("node " + child.id + " came before " + before.id);
             }
             before = child;
+            below += child.below + 1;
+        }
+        if (isCounting && branch.below != below) {
+            throw new IllegalStateException(below + " nodes are counted as " + branch.below);
         }
         if (branch.last != before) {
             throw new IllegalStateException("the last child is not the last");

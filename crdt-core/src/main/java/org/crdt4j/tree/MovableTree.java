@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Replicas converge even if operations do not arrive in causal order; while some are missing, the operations that depend on them have no
  * effect. {@link #compact Compaction} requires causal order.
  *
- * <p>Time: preparing an operation and queries for one node take O(depth); {@code children} takes O(children); a walk, {@link #size} after a
- * change, and {@link #value} take O(nodes). Receiving an operation takes O(1). Received operations take effect at the next query, or
+ * <p>Time: preparing an operation and queries for one node take O(depth); {@code children} takes O(children); a walk, {@link #value} and
+ * the first call of {@link #size} take O(nodes), later calls O(1). Receiving an operation takes O(1). Received operations take effect at the next query, or
  * immediately if there is an observer. This takes O(depth) for each of them and for all operations in the log that are later than the
  * earliest one received, which are undone and redone. So a hundred late operations cost hardly more than one if there is no query in
  * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}. Ids need
@@ -74,8 +74,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
 
     private final MoveLog<N, V> log = new MoveLog<>();
     private @Nullable Consumer<? super TreeChange<N, V>> observer;
-    private int size;
-    private boolean isCounted = true;
+    private boolean isCombining;
 
     /** Creates an empty tree. */
     public MovableTree() {}
@@ -99,14 +98,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
 
     @Override
     public int size() {
-        Forest<N, V> now = forest();
-        if (!isCounted) {
-            int[] count = {0};
-            now.forEachBelow(now.root(), node -> count[0]++);
-            size = count[0];
-            isCounted = true;
-        }
-        return size;
+        return forest().size();
     }
 
     /** Returns the nodes, each before its children. */
@@ -273,16 +265,32 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
         try {
             for (Tagged<TreeOperation<N, V>> each : operations) {
                 log.add(new LoggedOperation<>(new Stamp(each.time(), each.dot()), each.operation()));
-                isCounted = false;
             }
         } finally {
             settleAndReport();
         }
     }
 
+    /**
+     * Runs code that applies operations, and reports their combined change once. See {@link #effects}.
+     *
+     * @param effects applies operations to this tree; a query in between reports those before it
+     */
+    @Override
+    public void inOneReport(Runnable effects) {
+        boolean outer = isCombining;
+        isCombining = true;
+        try {
+            effects.run();
+        } finally {
+            isCombining = outer;
+            settleAndReport();
+        }
+    }
+
     private void settleAndReport() {
-        if (observer != null) {
-            report(log.settleAndReport());
+        if (observer != null && !isCombining) {
+            log.settle();
         }
     }
 
@@ -313,7 +321,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @Override
     public boolean join(TreeState<N, V> other) {
-        isCounted = false;
         if (!other.truncation().isAfter(log.truncation())) {
             boolean isGrown = log.addAll(other);
             settleAndReport();
@@ -343,7 +350,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
 
     @Override
     public void observe(@Nullable Consumer<? super TreeChange<N, V>> newObserver) {
-        log.settle();
+        log.observe(newObserver == null ? null : this::report);
         observer = newObserver;
     }
 

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -27,6 +28,7 @@ final class MoveLog<N, V> {
     private TruncationPoint truncation = TruncationPoint.NONE;
     private @Nullable BaseTree<N, V> base = BaseTree.empty();
     private @Nullable TreeState<N, V> state;
+    private @Nullable Consumer<TreeChange<N, V>> observer;
 
     /** Returns the forest after applying all arrived operations. */
     Forest<N, V> forest() {
@@ -41,24 +43,32 @@ final class MoveLog<N, V> {
         }
     }
 
-    /** Applies the arrived operations and returns what changed. */
-    @Nullable
-    TreeChange<N, V> settleAndReport() {
-        if (arrived.isEmpty()) {
-            return null;
-        }
-        ChangeCollector<N, V> changes = new ChangeCollector<>(forest);
-        forest.noteIn(changes);
+    /** Sets the observer of the changes that later operations make. */
+    void observe(@Nullable Consumer<TreeChange<N, V>> newObserver) {
         settle();
-        forest.noteIn(null);
-        return changes.report();
+        observer = newObserver;
     }
 
-    /** Applies the arrived operations. */
+    /** Applies the arrived operations, and reports what changed. */
     void settle() {
         if (arrived.isEmpty()) {
             return;
         }
+        if (observer == null) {
+            applyArrived();
+            return;
+        }
+        ChangeCollector<N, V> changes = new ChangeCollector<>(forest);
+        forest.noteIn(changes);
+        applyArrived();
+        forest.noteIn(null);
+        TreeChange<N, V> change = changes.report();
+        if (change != null) {
+            observer.accept(change);
+        }
+    }
+
+    private void applyArrived() {
         List<LoggedOperation<N, V>> unseen = arrived;
         arrived = new ArrayList<>();
         unseen.sort(null);
