@@ -13,6 +13,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.objects.DotlessEntry;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ObjectNames;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -21,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects inside {@link Replica#update}: all changes made through its handles become one event, or nothing changes. The handles see the
  * earlier writes of the same update; other threads see them when the update is complete.
+ *
+ * <p>A transaction changes copies of the objects. Most types share their content with the copy. Operation-based objects, Yjs documents,
+ * grow-only and two-phase sets, sketches and your own types without dots cannot: their first transaction costs their whole size. If such an
+ * object is large, the replica keeps the copy for later transactions, which then cost what they change. Meanwhile the object takes twice
+ * the memory, and each change outside a transaction is applied twice. The copy is dropped by a transaction that fails after it has changed
+ * the object, by a compaction, after many changes without a transaction, and when memory is short.
  *
  * <p>A transaction belongs to the thread that makes the update, and ends with it: its handles throw afterwards. Another thread that uses
  * one waits for the end of the update, and then gets an exception.
@@ -55,6 +62,8 @@ public final class Transaction implements ReplicaObjects {
         final ObjectEntry<T, D, C> entry;
         final ObjectEntry<T, D, C> copy;
         private final List<D> deltas = new ArrayList<>();
+        /* whether the copy may have changes that the deltas lack */
+        private boolean isDamaged;
 
         private Change(ObjectEntry<T, D, C> entry, ObjectEntry<T, D, C> copy) {
             this.entry = entry;
@@ -71,11 +80,24 @@ public final class Transaction implements ReplicaObjects {
                 }
             });
             deltas.add(delta);
+            isDamaged |= failure[0] != null
+                    && !(copy instanceof DotlessEntry<T, D, C> dotless && dotless.isIntactAfter(failure[0]));
             if (failure[0] instanceof Error error) {
                 throw error;
             } else if (failure[0] instanceof RuntimeException exception) {
                 throw exception;
             }
+        }
+
+        private void end(boolean isApplied) {
+            if (entry instanceof DotlessEntry<T, D, C> dotless && !isDamaged && (isApplied || isUnchanged())) {
+                dotless.returnCopy(copy);
+            }
+        }
+
+        private boolean isUnchanged() {
+            return deltas.stream().allMatch(Delta::isBottom)
+                    && entry.clock().snapshot().covers(copy.clock().snapshot());
         }
 
         /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
@@ -113,8 +135,11 @@ public final class Transaction implements ReplicaObjects {
         return hasNewTypes;
     }
 
-    void end() {
+    /** Ends the transaction; the argument says whether the objects have joined its deltas. */
+    void end(boolean isApplied) {
         over = true;
+        changes.values().forEach(change -> change.end(isApplied));
+        changes.clear();
     }
 
     private void checkGoingOn() {
@@ -145,7 +170,9 @@ public final class Transaction implements ReplicaObjects {
             return (Change<T, D, C>) present;
         }
         ObjectEntry<T, D, C> entry = entries.entry(object, type);
-        Change<T, D, C> change = new Change<>(entry, state.copy(entry));
+        ObjectEntry<T, D, C> copy =
+                entry instanceof DotlessEntry<T, D, C> dotless ? dotless.borrowCopy(state) : state.copy(entry);
+        Change<T, D, C> change = new Change<>(entry, copy);
         changes.put(object, change);
         return change;
     }

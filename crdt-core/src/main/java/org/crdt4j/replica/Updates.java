@@ -103,7 +103,9 @@ final class Updates {
         Attempt<T> attempt = new Attempt<>(entry.crdt(), mutators);
         try {
             begin(entry);
-            record(step, entry.crdt().inOneDelta(attempt));
+            D delta = entry.crdt().inOneDelta(attempt);
+            changed(entry, delta, attempt.failure);
+            record(step, delta);
         } finally {
             end();
         }
@@ -116,6 +118,7 @@ final class Updates {
         try {
             begin(entry);
             D delta = deltaOf(step, mutator);
+            changed(entry, delta, null);
             if (!recordUnwritten(step, delta)) {
                 record(step, delta);
             }
@@ -129,10 +132,25 @@ final class Updates {
         try {
             return mutator.change(step.entry.crdt());
         } catch (RuntimeException | Error failure) {
+            if (step.entry instanceof DotlessEntry<T, D, C> dotless) {
+                dotless.dropSpare();
+            }
             if (state.identity().lastEvent() > step.eventBefore) {
                 record(step, step.entry.crdt().deltaSince(state.version()));
             }
             throw failure;
+        }
+    }
+
+    /* keeps the copy for transactions in step */
+    private static <T extends Crdt<D, C>, D extends Delta<D>, C> void changed(
+            ObjectEntry<T, D, C> entry, D delta, @Nullable Throwable failure) {
+        if (entry instanceof DotlessEntry<T, D, C> dotless) {
+            if (failure == null || dotless.isIntactAfter(failure)) {
+                dotless.changedBy(delta);
+            } else {
+                dotless.dropSpare();
+            }
         }
     }
 
@@ -326,6 +344,7 @@ final class Updates {
     /** Records the changes of an object as an event that is not pushed. Peers get a digest, and fetch it with an answer. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> void recordForAnswers(ObjectEntry<T, D, C> entry, D delta) {
         Step<T, D, C> step = new Step<>(entry);
+        changed(entry, delta, null);
         Announcement push = push(step, delta);
         keep(step, delta, push);
         boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
@@ -336,6 +355,7 @@ final class Updates {
     void update(Transaction transaction, Consumer<? super Transaction> changes) {
         long eventBefore = state.identity().lastEvent();
         boolean made = false;
+        boolean isApplied = false;
         replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
         try {
@@ -347,6 +367,7 @@ final class Updates {
                 made = true;
                 state.counters().add(Metric.LOCAL_EVENTS);
                 complete(parts, push.event);
+                isApplied = true;
                 state.visibility().publish();
                 announce(push);
             }
@@ -355,7 +376,7 @@ final class Updates {
                 state.identity().forgetEventsAfter(eventBefore);
             }
             state.visibility().publish();
-            transaction.end();
+            transaction.end(isApplied);
             listeners.changesAreLocal(false);
             replicaLock.setBusy(false);
         }

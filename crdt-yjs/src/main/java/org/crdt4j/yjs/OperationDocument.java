@@ -28,6 +28,17 @@ final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>
     private @Nullable Encoded prepared;
     private @Nullable UpdateContent received;
 
+    /* the transaction of the replica that used this object last, null if it is no copy for transactions */
+    private @Nullable Object transaction;
+
+    /** Lets undo reach only the edits of the given transaction: whether a replica reuses its copy must not show. */
+    void usedBy(@Nullable Object user) {
+        if (user != transaction) {
+            document().forgetEdits();
+            transaction = user;
+        }
+    }
+
     /** Returns the document for reading. */
     YDocument document() {
         if (prepared != null && received == null) {

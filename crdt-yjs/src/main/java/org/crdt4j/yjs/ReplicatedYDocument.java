@@ -24,6 +24,9 @@ public final class ReplicatedYDocument {
 
     private final int steps;
 
+    /* null if the handle is one of the replica itself */
+    private final @Nullable ReplicaObjects transaction;
+
     /* the generation to which this handle is limited, if any */
     private final OptionalLong generation;
 
@@ -37,7 +40,11 @@ public final class ReplicatedYDocument {
     }
 
     private ReplicatedYDocument(
-            ReplicatedOperations<OperationDocument, Encoded, YChange> operations, int steps, OptionalLong generation) {
+            ReplicatedOperations<OperationDocument, Encoded, YChange> operations,
+            @Nullable ReplicaObjects transaction,
+            int steps,
+            OptionalLong generation) {
+        this.transaction = transaction;
         this.generation = generation;
         this.operations = operations;
         this.steps = steps;
@@ -60,12 +67,16 @@ public final class ReplicatedYDocument {
      * @return the handle
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
-        return new ReplicatedYDocument(replica.operations(name, OperationDocument.TYPE), 0, OptionalLong.empty());
+        return new ReplicatedYDocument(
+                replica.operations(name, OperationDocument.TYPE),
+                replica instanceof org.crdt4j.replica.Transaction ? replica : null,
+                0,
+                OptionalLong.empty());
     }
 
     /**
      * Returns a handle whose edits can be undone: {@code page.update(YDocument::undo)}. It records the edits of this replica from the first
-     * one through such a handle, until the replica is closed.
+     * one through such a handle, until the replica is closed. In a transaction, only the edits of that transaction can be undone.
      *
      * @param newSteps the greatest number of steps; their deleted content stays in memory
      * @return a handle of the same document
@@ -74,7 +85,7 @@ public final class ReplicatedYDocument {
         if (newSteps < 1) {
             throw new IllegalArgumentException("steps must be positive: " + newSteps);
         }
-        return new ReplicatedYDocument(operations, newSteps, generation);
+        return new ReplicatedYDocument(operations, transaction, newSteps, generation);
     }
 
     /**
@@ -84,7 +95,7 @@ public final class ReplicatedYDocument {
      * @return a handle of the same document
      */
     public ReplicatedYDocument untilDeleted() {
-        return new ReplicatedYDocument(operations, steps, OptionalLong.of(generation()));
+        return new ReplicatedYDocument(operations, transaction, steps, OptionalLong.of(generation()));
     }
 
     /**
@@ -162,6 +173,7 @@ public final class ReplicatedYDocument {
         try {
             operations.update(document -> {
                 checkGeneration();
+                document.usedBy(transaction);
                 Encoded operation = prepare.apply(document);
                 if (operation == null) {
                     throw new Unchanged();

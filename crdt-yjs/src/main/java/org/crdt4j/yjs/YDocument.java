@@ -276,6 +276,10 @@ public final class YDocument {
         history = new History(store, steps);
     }
 
+    void forgetEdits() {
+        history = null;
+    }
+
     boolean isRemembering() {
         return history != null;
     }

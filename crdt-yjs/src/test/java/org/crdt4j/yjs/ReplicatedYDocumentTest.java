@@ -18,6 +18,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.junit.jupiter.api.Test;
 
 final class ReplicatedYDocumentTest {
@@ -60,6 +61,52 @@ final class ReplicatedYDocumentTest {
                             "false [Splice[index=0, removed=0, inserted=Hello]]",
                             "true [Splice[index=5, removed=0, inserted= Madrid]]"),
                     seen);
+        }
+    }
+
+    private static void type(ReplicaObjects objects, String typed) {
+        ReplicatedYDocument.of(objects, "page")
+                .rememberingEdits(10)
+                .update(document -> document.text("notes").insert(0, typed));
+    }
+
+    @Test
+    void transactionsOnALargeDocument_shareAClient_untilOneFails() {
+        try (Replica dublin = open("dublin");
+                Replica madrid = open("madrid")) {
+            ReplicatedYDocument page = ReplicatedYDocument.of(dublin, "page");
+            String large = "-".repeat(1_000);
+            type(dublin, large);
+            dublin.update(tx -> type(tx, "a"));
+            type(dublin, "b");
+            dublin.update(tx -> type(tx, "c"));
+            assertEquals(2, (int) page.read(document -> document.store.clients.size()));
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> dublin.update(tx -> {
+                        type(tx, "lost");
+                        throw new IllegalStateException();
+                    }));
+            dublin.update(tx -> type(tx, "d"));
+            pull(madrid, dublin);
+            assertEquals("dcba" + large, text(page));
+            assertEquals("dcba" + large, text(ReplicatedYDocument.of(madrid, "page")));
+        }
+    }
+
+    @Test
+    void undoInATransaction_reachesOnlyItsOwnEdits() {
+        try (Replica replica = open("dublin")) {
+            String large = "-".repeat(1_000);
+            type(replica, large);
+            replica.update(tx -> type(tx, "kept"));
+            replica.update(tx -> {
+                type(tx, "undone");
+                ReplicatedYDocument page = ReplicatedYDocument.of(tx, "page");
+                page.update(document -> assertTrue(document.undo()));
+                page.update(document -> assertFalse(document.undo()));
+            });
+            assertEquals("kept" + large, text(ReplicatedYDocument.of(replica, "page")));
         }
     }
 

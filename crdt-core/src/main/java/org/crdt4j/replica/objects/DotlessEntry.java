@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** An object of a type without dots. Its state is usually joined whole, and it can be deleted only if it is operation-based. */
 public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> extends ObjectEntry<T, D, C> {
 
+    /* null unless the object is large and was used in a transaction */
+    private @Nullable SpareCopy<T, D, C> spare;
+
     DotlessEntry(String name, CrdtType<T, D, C> type, ReplicaContext context) {
         super(name, type, type.create(context), context);
     }
@@ -79,6 +82,73 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return with(content(), context);
     }
 
+    /** Returns a copy for a transaction: the spare one if there is one. */
+    public ObjectEntry<T, D, C> borrowCopy(ReplicaState state) {
+        ObjectEntry<T, D, C> copy = spare == null ? null : spare.take();
+        if (copy != null) {
+            copy.clock().addAll(clock().snapshot());
+            copy.raiseFloor(floor());
+            return copy;
+        }
+        D content = hold(Crdt::state);
+        /* an immutable value is shared with its copy */
+        spare = crdt() instanceof LatticeCrdt<?, ?> ? null : SpareCopy.forSize(sizeOf(content, state.codec()));
+        return with(content, ObjectContext.copyOf(state, this));
+    }
+
+    private int sizeOf(D content, Codec codec) {
+        try {
+            return codec.plain().encode(type().format(), content).length;
+        } catch (IllegalArgumentException | CrdtException tooLargeOrUnsendable) {
+            return codec.limits().maxMessageBytes();
+        }
+    }
+
+    /** Takes back a borrowed copy, which must have the state of this object. */
+    public void returnCopy(ObjectEntry<T, D, C> copy) {
+        if (spare != null) {
+            spare.keep(copy);
+        }
+    }
+
+    /** Passes a local change, which was made directly to the live object, on to the spare copy. */
+    public void changedBy(D delta) {
+        if (spare != null && !delta.isBottom() && !spare.follow(delta)) {
+            spare = null;
+        }
+    }
+
+    /** Drops the spare copy, after a change that no delta describes. */
+    public void dropSpare() {
+        spare = null;
+    }
+
+    /** Whether the collected delta has all changes of mutators that threw. An operation changes nothing while it is prepared. */
+    public boolean isIntactAfter(Throwable failure) {
+        return failure instanceof RuntimeException && operations().isPresent();
+    }
+
+    @Override
+    void joinContent(D content) {
+        joinBoth(content);
+    }
+
+    private boolean joinBoth(D content) {
+        SpareCopy<T, D, C> follower = spare;
+        spare = null; // stays so if the join fails halfway
+        boolean grew = crdt().join(content);
+        if (follower != null && (follower.isBorrowed() || follower.follow(content))) {
+            spare = follower;
+        }
+        return grew;
+    }
+
+    @Override
+    void compact(VersionVector stable) {
+        dropSpare();
+        super.compact(stable);
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     ObjectEntry<T, D, C> with(Object content, ReplicaContext context) {
@@ -90,6 +160,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     /* it may have read the identity when it was created */
     @Override
     void renew(ReplicaContext context) {
+        dropSpare();
         T renewed = type().create(context);
         renewed.join(hold(Crdt::state));
         replaceBy(renewed);
@@ -126,7 +197,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     @Override
     public boolean join(Message.Row row, D content, DotCover senderSaw) {
-        boolean grew = crdt().join(content);
+        boolean grew = joinBoth(content);
         return clock().addAll(CausalContext.of(row.clock())) || grew;
     }
 
@@ -175,6 +246,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
      * @return the remainder of the delta
      */
     public D withdraw(D delta, @Nullable D before, ReplicaContext context, Codec codec) {
+        dropSpare();
         D rest = before == null ? sendable(hold(Crdt::state), codec.plain()) : before;
         T renewed = type().create(context);
         renewed.join(rest);
@@ -206,6 +278,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     @Override
     public D delete() {
         if (crdt() instanceof OperationObject<?, ?, ?, ?> operations) {
+            dropSpare();
             return (D) operations.delete();
         }
         throw new IllegalStateException("'" + name() + "' is " + Article.with(type().name())
