@@ -26,13 +26,13 @@ public final class WorkerProgram implements AnyWorker {
                 .id(new ReplicaId(number, 0))
                 .open();
         replica.onPush(pushed::add);
+        subjects.values(replica); // opening an object makes its type known
         for (Workload workload : subjects.workloads()) {
             for (Subject subject : workload.subjects()) {
                 List<Object> changes = new ArrayList<>();
                 if (workload.hasCanonicalChanges()) {
                     heard.put(subject.name(), changes);
                 }
-                subject.read().apply(replica); // opening an object makes its type known
                 replica.onChange(subject.name(), event -> changes.add(event.change()));
                 subject.mirror().ifPresent(listener -> mirrors.put(subject.name(), listener.apply(replica)));
             }

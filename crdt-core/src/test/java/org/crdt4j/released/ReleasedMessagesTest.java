@@ -15,35 +15,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The very messages of a release, kept as bytes: digests, pushes, rows and whole states of all types. They may still be under way, or stored
  * by an application, when today's version receives them. Never change the files; {@link #write} says how they came about.
  */
 final class ReleasedMessagesTest {
-    private static final String MESSAGES = "0.1.0-messages.bin";
-    private static final String VALUES = "0.1.0-messages.txt";
+    private static final String MESSAGES = "-messages.bin";
+    private static final String VALUES = "-messages.txt";
 
-    @Test
-    void today_receivesThemWithEqualValues() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void today_receivesThemWithEqualValues(ReleasedVersion release) throws IOException {
         AnyReplica replica = new ReplicaProgram();
         replica.open(3);
-        for (byte[] message : read(resource(MESSAGES))) {
+        for (byte[] message : read(resource(release + MESSAGES))) {
             replica.receive(message);
         }
-        assertEquals(new String(resource(VALUES), StandardCharsets.UTF_8), text(replica));
+        assertEquals(new String(resource(release + VALUES), StandardCharsets.UTF_8), text(replica));
     }
 
-    @Test
-    void theRelease_stillWritesThem() throws Exception {
-        assertArrayEquals(resource(MESSAGES), write());
+    @ParameterizedTest
+    @EnumSource
+    void theRelease_stillWritesThem(ReleasedVersion release) throws Exception {
+        assertArrayEquals(resource(release + MESSAGES), write(release));
     }
 
     /** What a released replica sends to another one: pushes, then what it takes until both have the same, then everything. */
-    private static byte[] write() throws IOException, ReflectiveOperationException {
-        AnyReplica sender = ReleasedVersion.V0_1_0.start(AnyReplica.class, ReplicaProgram.class);
-        AnyReplica receiver = ReleasedVersion.V0_1_0.start(AnyReplica.class, ReplicaProgram.class);
+    private static byte[] write(ReleasedVersion release) throws IOException {
+        AnyReplica sender = release.start(AnyReplica.class, ReplicaProgram.class);
+        AnyReplica receiver = release.start(AnyReplica.class, ReplicaProgram.class);
         sender.open(1);
         receiver.open(2);
         sender.changeEveryType("eu");

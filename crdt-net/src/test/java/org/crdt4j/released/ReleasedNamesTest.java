@@ -15,20 +15,22 @@ import jdk.jfr.EventType;
 import org.crdt4j.net.metrics.CrdtMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Dashboards and alerts refer to meters and flight recorder events by name, so released names must not change. New ones may be added. */
 final class ReleasedNamesTest {
 
-    @Test
-    void releasedNames_areStillThere() throws Exception {
-        Set<String> gone = new TreeSet<>(released());
+    @ParameterizedTest
+    @EnumSource
+    void releasedNames_areStillThere(ReleasedVersion release) throws Exception {
+        Set<String> gone = new TreeSet<>(released(release));
         gone.removeAll(today());
         assertEquals(Set.of(), gone, "released names of meters and events that are gone");
     }
 
-    private static List<String> released() throws IOException {
-        try (InputStream names = ReleasedNamesTest.class.getResourceAsStream("0.1.0-names.txt")) {
+    private static List<String> released(ReleasedVersion release) throws IOException {
+        try (InputStream names = ReleasedNamesTest.class.getResourceAsStream(release + "-names.txt")) {
             return new String(Objects.requireNonNull(names).readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();

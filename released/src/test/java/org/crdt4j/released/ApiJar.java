@@ -3,8 +3,6 @@ package org.crdt4j.released;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.module.ModuleDescriptor;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -32,19 +30,19 @@ final class ApiJar {
 
     private ApiJar() {}
 
-    /** Reads a module from its jar, or from the directory that it was compiled to. */
-    static byte[] of(Path module) throws IOException {
+    /** Reads the exported packages of a module from its jar, or from the directory that it was compiled to. */
+    static byte[] of(Path module, List<String> packages) throws IOException {
         if (Files.isDirectory(module)) {
-            return ofClassesIn(module);
+            return ofClassesIn(module, packages);
         }
         try (FileSystem jar = FileSystems.newFileSystem(module)) {
-            return ofClassesIn(jar.getPath("/"));
+            return ofClassesIn(jar.getPath("/"), packages);
         }
     }
 
-    private static byte[] ofClassesIn(Path root) throws IOException {
+    private static byte[] ofClassesIn(Path root, List<String> packages) throws IOException {
         Deque<ClassReader> types = new ArrayDeque<>();
-        for (Path file : exportedClasses(root)) {
+        for (Path file : exportedClasses(root, packages)) {
             ClassReader type = new ClassReader(Files.readAllBytes(file));
             if (isAccessible(type, root)) {
                 types.add(type);
@@ -66,14 +64,10 @@ final class ApiJar {
         return zip(api);
     }
 
-    private static List<Path> exportedClasses(Path root) throws IOException {
-        ModuleDescriptor module;
-        try (InputStream bytes = Files.newInputStream(root.resolve("module-info.class"))) {
-            module = ModuleDescriptor.read(bytes);
-        }
+    private static List<Path> exportedClasses(Path root, List<String> packages) throws IOException {
         Stream<Path> classes = Stream.empty();
-        for (ModuleDescriptor.Exports export : module.exports()) {
-            try (Stream<Path> files = Files.list(root.resolve(export.source().replace('.', '/')))) {
+        for (String exported : packages) {
+            try (Stream<Path> files = Files.list(root.resolve(exported.replace('.', '/')))) {
                 classes = Stream.concat(classes, files.toList().stream());
             }
         }

@@ -2,50 +2,105 @@
 package org.crdt4j.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.crdt4j.inspector.Inspector;
-import org.crdt4j.net.node.GossipNode;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.testkit.Laws;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Programs that were written against a released version compile and run with this one. The reference in {@code api} only grows: with
- * {@code -Dapi=record} a test that passes adds what is new to it.
+ * Programs that were written against a released version compile and run with this one, and nothing becomes public by accident.
+ *
+ * <p>{@code api/VERSION} has the API of each release, and {@code api/MODULE.txt} lists today's. {@code -Dapi=record} rewrites the lists, and
+ * {@code -Dapi=VERSION} saves today's API as that of a new release.
  */
 final class ReleasedApiTest {
-    private static final Path REFERENCE = Path.of("api");
+    private static final Path API = Path.of("api");
+    private static final String COMMAND = System.getProperty("api", "");
 
-    @Test
-    void core() throws Exception {
-        check("crdt-core", Replica.class);
+    static List<PublishedModule> modules() throws IOException {
+        return PublishedModule.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void releasedApi_isKept(PublishedModule module) throws Exception {
+        byte[] today = module.api();
+        for (Path release : releases()) {
+            Path released = release.resolve(module.name() + ".jar");
+            if (Files.exists(released)) {
+                Set<String> breaks = ApiBreaks.between(Files.readAllBytes(released), today);
+                breaks.removeAll(allowedBreaks());
+                assertTrue(
+                        breaks.isEmpty(),
+                        () -> module + " breaks programs that use " + release.getFileName() + ":\n"
+                                + String.join("\n", breaks)
+                                + "\nKeep what they call, and deprecate it if there is something better."
+                                + " A break that no program can notice is listed in released/api/allowed.txt.");
+            }
+        }
+        if (COMMAND.matches("\\d+\\.\\d+\\.\\d+")) {
+            Path release = Files.createDirectories(API.resolve(COMMAND));
+            Files.write(release.resolve(module.name() + ".jar"), today, StandardOpenOption.CREATE_NEW);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void todaysApi_isRecorded(PublishedModule module) throws Exception {
+        Path file = API.resolve(module.name() + ".txt");
+        List<String> today = ApiListing.of(module.api());
+        if (COMMAND.equals("record")) {
+            Files.writeString(file, String.join("\n", today) + "\n");
+        }
+        String advice =
+                "\nIf that is meant to be published, run: mvn test -pl released -am -Dtest=ReleasedApiTest -Dapi=record";
+        assertTrue(Files.exists(file), module + " is not recorded." + advice);
+        List<String> recorded = Files.readAllLines(file);
+        assertTrue(
+                recorded.equals(today),
+                () -> "The API of " + module + " differs from released/" + file + ":" + onlyIn(recorded, today, "- ")
+                        + onlyIn(today, recorded, "+ ") + advice);
     }
 
     @Test
-    void testkit() throws Exception {
-        check("crdt-testkit", Laws.class);
+    void releasedModules_areStillPublished() throws IOException {
+        List<String> published =
+                modules().stream().map(module -> module.name() + ".jar").toList();
+        assertFalse(releases().isEmpty());
+        for (Path release : releases()) {
+            try (Stream<Path> jars = Files.list(release)) {
+                jars.forEach(
+                        jar -> assertTrue(published.contains(jar.getFileName().toString()), jar + " is not published"));
+            }
+        }
     }
 
-    @Test
-    void net() throws Exception {
-        check("crdt-net", GossipNode.class);
+    private static String onlyIn(List<String> lines, List<String> others, String sign) {
+        Set<String> only = new TreeSet<>(lines);
+        others.forEach(only::remove);
+        return only.stream().map(line -> "\n" + sign + line).collect(Collectors.joining());
     }
 
-    @Test
-    void inspector() throws Exception {
-        check("crdt-inspector", Inspector.class);
+    private static List<Path> releases() throws IOException {
+        try (Stream<Path> files = Files.list(API)) {
+            return files.filter(Files::isDirectory).sorted().toList();
+        }
     }
 
     private static Set<String> allowedBreaks() throws IOException {
         Set<String> allowed = new TreeSet<>();
-        for (String line : Files.readAllLines(REFERENCE.resolve("allowed.txt"))) {
+        for (String line : Files.readAllLines(API.resolve("allowed.txt"))) {
             if (!line.isBlank() && !line.startsWith("#")) {
                 String[] breakAndReason = line.split(" because ", 2);
                 assertEquals(2, breakAndReason.length, () -> "allowed.txt gives no reason: " + line);
@@ -53,24 +108,5 @@ final class ReleasedApiTest {
             }
         }
         return allowed;
-    }
-
-    private static void check(String module, Class<?> oneOfItsClasses) throws IOException, URISyntaxException {
-        Path reference = REFERENCE.resolve(module + ".jar");
-        byte[] today = ApiJar.of(Path.of(oneOfItsClasses
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI()));
-        Set<String> breaks = ApiBreaks.between(Files.readAllBytes(reference), today);
-        breaks.removeAll(allowedBreaks());
-        assertTrue(
-                breaks.isEmpty(),
-                () -> module + " breaks programs that use the released API:\n" + String.join("\n", breaks)
-                        + "\nKeep what they call, and deprecate it if there is something better."
-                        + " A break that no program can notice is listed in released/api/allowed.txt.");
-        if ("record".equals(System.getProperty("api"))) {
-            Files.write(reference, today);
-        }
     }
 }

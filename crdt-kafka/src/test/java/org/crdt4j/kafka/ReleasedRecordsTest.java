@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.crdt4j.kafka.released.AnyInstance;
+import org.crdt4j.kafka.released.InstanceProgram;
+import org.crdt4j.released.ReleasedVersion;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Instances of a release and of today's version share topics: each reads the changes and the states that the other has written. */
+final class ReleasedRecordsTest {
+    private static final int CHANGES = 50;
+
+    private final String name = SharedBroker.name();
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+    void statesAndChanges_areReadBothWays(ReleasedVersion release) throws Exception {
+        try (AnyInstance old = opened(release.start(AnyInstance.class, InstanceProgram.class), "old")) {
+            old.fill();
+            old.change(1, CHANGES);
+            deleteChangesBefore(writeStatesOf020(old));
+            old.change(2, CHANGES);
+            try (AnyInstance today = opened(new InstanceProgram(), "today")) {
+                Await.equal(old.values(), today::values);
+
+                today.change(3, CHANGES);
+                Await.equal(today.values(), old::values);
+
+                deleteChangesBefore(((KafkaObjects) today.objects())
+                        .engine()
+                        .stateWriter
+                        .write(0)
+                        .next());
+                try (AnyInstance late = opened(release.start(AnyInstance.class, InstanceProgram.class), "late")) {
+                    Await.equal(today.values(), late::values);
+                }
+            }
+        }
+    }
+
+    private AnyInstance opened(AnyInstance instance, String instanceName) {
+        instance.open(name, instanceName, SharedBroker.properties());
+        return instance;
+    }
+
+    /** Returns the offset up to which the states are complete. No public method tells it, but the internals of a release cannot change. */
+    private static long writeStatesOf020(AnyInstance old) throws ReflectiveOperationException {
+        Object engine = method(old.objects(), "engine").invoke(old.objects());
+        Field field = engine.getClass().getDeclaredField("stateWriter");
+        field.setAccessible(true);
+        Object writer = field.get(engine);
+        Object marker = method(writer, "write", int.class).invoke(writer, 0);
+        return (long) method(marker, "next").invoke(marker);
+    }
+
+    private static Method method(Object owner, String method, Class<?>... parameters) throws NoSuchMethodException {
+        Method found = owner.getClass().getDeclaredMethod(method, parameters);
+        found.setAccessible(true);
+        return found;
+    }
+
+    /* as retention would, so that only the states have them */
+    private void deleteChangesBefore(long offset) throws Exception {
+        assertTrue(offset > 0);
+        try (Admin admin = Admin.create(SharedBroker.properties())) {
+            admin.deleteRecords(Map.of(new TopicPartition(name + ".changes", 0), RecordsToDelete.beforeOffset(offset)))
+                    .all()
+                    .get();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Data stored with a released version must open without loss. {@link StoringProgram} wrote the directories and the expected texts with the
+ * released jars; never change either. If this test fails, users lose data.
+ */
+final class StoredDirectoriesTest {
+    private final StoringProgram program =
+            new StoringProgram(Stream.of(CollectionWorkload.class, SequenceWorkload.class, YjsWorkload.class)
+                    .map(Class::getName)
+                    .toList());
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0.1.0-first", "0.1.0-clean", "0.1.0-crashed", "0.1.0-generations", "0.1.0-killed", "0.1.0-torn",
+                "0.2.0-clean", "0.2.0-crashed", "0.2.0-generations", "0.2.0-killed", "0.2.0-torn", "0.2.0-pieces"
+            })
+    void storedByARelease_opensWithEqualValues(String name) throws IOException {
+        unzip(name + ".zip");
+        for (int opened = 1; opened <= 2; opened++) {
+            try (Replica replica = program.open(directory, name)) {
+                assertValues(name + ".txt", replica, "opened " + opened + " times");
+                replica.checkpoint(); // the state written by the current version must open too
+            }
+        }
+    }
+
+    @Test
+    void exportedByARelease_isImportedWithEqualValues() throws IOException {
+        Path file = directory.resolve("export");
+        try (InputStream export = resource("0.2.0-export.bin")) {
+            Files.copy(export, file);
+        }
+        try (Replica replica = program.replica("importer", "").open()) {
+            program.values(replica); // opening an object makes its type known
+            assertEquals(List.of(), replica.importFrom(file));
+            assertValues("0.2.0-clean.txt", replica, "imported");
+        }
+    }
+
+    /** Compares the objects that the release has printed; later ones have more. */
+    private void assertValues(String printed, Replica replica, String when) throws IOException {
+        Map<String, String> values = program.values(replica);
+        try (InputStream text = resource(printed)) {
+            for (String line : new String(text.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
+                if (!line.isEmpty()) {
+                    String[] nameAndValue = line.split(" = ", 2);
+                    assertEquals(nameAndValue[1], values.get(nameAndValue[0]), nameAndValue[0] + ", " + when);
+                }
+            }
+        }
+    }
+
+    private void unzip(String name) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(resource(name))) {
+            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+                Files.copy(zip, directory.resolve(file.getName()));
+            }
+        }
+    }
+
+    private static InputStream resource(String name) {
+        return Objects.requireNonNull(StoredDirectoriesTest.class.getResourceAsStream(name), name);
+    }
+}
