@@ -31,12 +31,10 @@ public final class Rights implements Delta<Rights> {
 
     private record Grant(ReplicaId from, ReplicaId to) implements Comparable<Grant> {
 
-        private static final Comparator<Grant> ORDER =
-                Comparator.comparing(Grant::from).thenComparing(Grant::to);
-
         @Override
         public int compareTo(Grant other) {
-            return ORDER.compare(this, other);
+            int byGiver = from.compareTo(other.from);
+            return byGiver != 0 ? byGiver : to.compareTo(other.to);
         }
 
         boolean isMade() {

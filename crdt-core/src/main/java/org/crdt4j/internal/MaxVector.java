@@ -2,7 +2,6 @@
 package org.crdt4j.internal;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -83,16 +82,6 @@ public final class MaxVector<K extends Comparable<? super K>> {
         return size == keys.length
                 ? new MaxVector<>(keys, values)
                 : new MaxVector<>(Arrays.copyOf(keys, size), Arrays.copyOf(values, size));
-    }
-
-    /** Returns the first and the last half of the keys; an empty list if there are fewer than two. */
-    public List<MaxVector<K>> halves() {
-        int middle = keys.length / 2;
-        return middle == 0 ? List.of() : List.of(part(0, middle), part(middle, keys.length));
-    }
-
-    private MaxVector<K> part(int from, int to) {
-        return new MaxVector<>(Arrays.copyOfRange(keys, from, to), Arrays.copyOfRange(values, from, to));
     }
 
     /** Returns the number of keys with a value above 0. */

@@ -62,6 +62,11 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
     /* Readers may race to set it: it is immutable, and each of their values is right. */
     private @Nullable Memo<E, ?> memo;
 
+    /* the single entry that a join has added to the previous version, which saves searching for it */
+    private @Nullable Step<E> step;
+
+    private record Step<E>(SortedTree<Dot, LogEntry<E>> previous, List<LogEntry<E>> added) {}
+
     private record Memo<E, V>(Derivation<E, V> derivation, SortedTree<Dot, LogEntry<E>> entries, V value) {}
 
     private LogStore(SortedTree<Dot, LogEntry<E>> entries, boolean hasParents, boolean partial) {
@@ -203,6 +208,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
     public LogStore<E> put(LogEntry<E> entry, Owner editor) {
         LogStore<E> target = owner != null && owner == editor ? this : grown(entries, false, partial);
         target.owner = editor;
+        target.step = null;
         if (get(entry.dot()) != null) {
             target.memo = null;
         }
@@ -254,6 +260,9 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
     }
 
     private @Nullable List<LogEntry<E>> addedSince(SortedTree<Dot, LogEntry<E>> earlier) {
+        if (step != null && step.previous == earlier) {
+            return step.added;
+        }
         List<LogEntry<E>> added = new ArrayList<>();
         boolean[] isOnlyAdded = {true};
         earlier.forEachDifference(entries, (dot, before, after) -> {
@@ -313,7 +322,9 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             joined = joined.without(entry.dot());
         }
         if (isOnlyAdded && (other.partial || !hasLostParent(joined, seen))) {
-            return grown(withoutLostParents(joined, added, seen), other.hasParents, isPartial);
+            LogStore<E> grown = grown(withoutLostParents(joined, added, seen), other.hasParents, isPartial);
+            grown.step = added.size() == 1 && grown.entries == joined ? new Step<>(entries, added) : null;
+            return grown;
         }
         List<LogEntry<E>> affected = other.partial ? added : TreeValues.of(joined);
         return new LogStore<>(withoutLostParents(joined, affected, seen), hasParents || other.hasParents, isPartial);
