@@ -2,9 +2,7 @@
 package org.crdt4j.document;
 
 import java.math.BigInteger;
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,6 +57,10 @@ public final class Place {
     public Place at(String... below) {
         return new Place(
                 document, Stream.concat(names.stream(), Stream.of(below)).toList());
+    }
+
+    Document document() {
+        return document;
     }
 
     List<String> names() {
@@ -128,11 +130,7 @@ public final class Place {
      * @return the elements, empty if the set is absent
      */
     public <E> Set<E> elements() {
-        return document.readAt(
-                        names,
-                        Kind.SET,
-                        (AddWinsSet<E> set) -> Collections.unmodifiableSet(new LinkedHashSet<>(set.elements())))
-                .orElse(Set.of());
+        return document.readAt(names, Kind.SET, AddWinsSet<E>::value).orElse(Set.of());
     }
 
     /**
@@ -322,9 +320,9 @@ public final class Place {
         return document.removeAt(names, EnumSet.of(kind));
     }
 
-    /* creates the nested document if it is absent, and protects it against a concurrent removal */
-    void touchDocument() {
-        document.updateAt(names, Kind.DOCUMENT, inside -> {});
+    /* creates the field if it is absent, and protects it against a concurrent removal */
+    void touch(Kind kind) {
+        document.updateAt(names, kind, inside -> {});
     }
 
     @Override

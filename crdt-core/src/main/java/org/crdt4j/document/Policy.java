@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Maps the components of a record to the fields of a document. Immutable and thread-safe; each method returns another policy.
  *
  * <p>A component is stored in the field with its name. Its kind is set by {@link #field} or, failing that, by {@link MergeAs}. The default
- * kind is a set for a {@code Set}, a nested document for a record (or an {@code Optional} of one), and a register for everything else.
+ * kind is a set for a {@code Set}, a nested document for a record (or an {@code Optional} of one), and a register for everything else. In a
+ * register, one of two concurrent changes is lost, so a {@code Map} or a {@code List} without a declared kind is named in the log once.
  *
  * <ul>
  * <li>{@code REGISTER}: any class that the codec knows, an enum, which is stored by name, or an {@code Optional} or a {@code List} of
@@ -32,12 +33,15 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code DOCUMENT}: a record, or an {@code Optional} of one; a record may contain itself through an {@code Optional}.
  * </ul>
  *
+ * <p>A {@code Map} is merged by key if {@link #byKey} or {@link MergeByKey} says so.
+ *
  * <p>The field of a component may be absent, for instance because a new version of the record has added the component. Then the component
  * is empty if it is an {@code Optional}, a set, a list, a map or a text, 0 if it is a counter, off if it is a flag, and a record with its
  * own defaults if it is a nested document. A register has the default set by {@link #orElse} or {@link OrElse}; without one, it is the zero
  * of its primitive class, or null. A default takes no space: writing it to an absent field writes nothing. A null represents an absent
  * field and removes the field, but only if null is the default; otherwise null is refused. An enum constant that this version does not have
- * stays in the document; the component is then read as if the field were absent, and such elements of a set are left out.
+ * stays in the document; the component is then read as if the field were absent, and such elements of a set, a list
+ * or a map are left out, and kept when the others are written.
  *
  * <p>The record's module has to open its package to {@code org.crdt4j.core}: {@code opens com.example.profile to org.crdt4j.core;}. This is
  * not necessary if the application is on the class path. Only the components and the canonical constructor are used.
@@ -54,14 +58,15 @@ public final class Policy<R extends Record> {
     };
 
     private final Class<R> type;
-    private final Map<String, Kind> kinds;
+    /* a Kind or a MapKind */
+    private final Map<String, Enum<?>> kinds;
     private final Map<String, Object> defaults;
     private final Map<String, Policy<?>> nested;
     private final Constructor<R> constructor;
     private final List<Component> components = new ArrayList<>();
 
     private Policy(
-            Class<R> type, Map<String, Kind> kinds, Map<String, Object> defaults, Map<String, Policy<?>> nested) {
+            Class<R> type, Map<String, Enum<?>> kinds, Map<String, Object> defaults, Map<String, Policy<?>> nested) {
         this.type = type;
         this.kinds = kinds;
         this.defaults = defaults;
@@ -74,7 +79,7 @@ public final class Policy<R extends Record> {
         for (RecordComponent component : declared) {
             String name = component.getName();
             unknown.remove(name);
-            components.add(Component.of(component, kinds.get(name), defaults.get(name), nested.get(name)));
+            components.add(new Component(component, kinds.get(name), defaults.get(name), nested.get(name)));
         }
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(type.getName() + " has no component " + unknown);
@@ -129,6 +134,15 @@ public final class Policy<R extends Record> {
     }
 
     /**
+     * Returns this policy with a component that is a map {@linkplain MergeByKey merged by key}.
+     *
+     * @throws IllegalArgumentException if there is no such component, or if it is no map of such keys and values
+     */
+    public Policy<R> byKey(String component, MapKind kind) {
+        return new Policy<>(type, with(kinds, component, kind), defaults, nested);
+    }
+
+    /**
      * Returns this policy with a default for a component.
      *
      * @param component the name of a component that is a register and not an {@code Optional}
@@ -141,7 +155,7 @@ public final class Policy<R extends Record> {
     }
 
     /**
-     * Returns this policy with a policy for a component that is a nested document.
+     * Returns this policy with a policy for a component that is a nested document, or a map of them.
      *
      * @param component the name of the component
      * @param policy maps the components of the nested record to fields

@@ -39,7 +39,7 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
         }
         return new ValueForm(
                 MethodType.methodType(type).wrap().returnType(),
-                isCollection ? of(argument(declared)) : null,
+                isCollection ? of(argument(declared, 0)) : null,
                 Map.copyOf(constants));
     }
 
@@ -50,9 +50,9 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
         return type instanceof ParameterizedType generic ? rawClass(generic.getRawType()) : Object.class;
     }
 
-    /* returns the first type argument; only called for types with at most one */
-    static Type argument(Type type) {
-        return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+    /* returns a type argument, Object for a raw type */
+    static Type argument(Type type, int index) {
+        return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 
     Object stored(@Nullable Object value) {
@@ -86,25 +86,39 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
                             + " where the record wants a " + type.getName() + ": give a component another name when its"
                             + " class changes");
         }
-        return element == null ? Optional.of(stored) : elements((Collection<?>) stored, element, where);
+        if (element == null) {
+            return Optional.of(stored);
+        }
+        Collection<?> parts = (Collection<?>) stored;
+        Collection<Object> shown = element.shownOf(parts, where);
+        boolean isWhole = !element.hasConstants()
+                || parts.stream().allMatch(part -> element.shown(part, where).isPresent());
+        return isWhole ? Optional.of(shown) : Optional.empty();
     }
 
-    private static Optional<Object> elements(Collection<?> stored, ValueForm element, String where) {
-        Collection<Object> shown = stored instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
+    /* like shown, but a list or a set only lacks the elements that this version cannot show */
+    Optional<Object> shownInPart(Object stored, String where) {
+        return element != null && type.isInstance(stored)
+                ? Optional.of(element.shownOf((Collection<?>) stored, where))
+                : shown(stored, where);
+    }
+
+    /* returns the elements of this form that this version can show, as a set or a list */
+    Collection<Object> shownOf(Collection<?> stored, String where) {
+        Collection<Object> shown = stored instanceof Set ? new LinkedHashSet<>() : new ArrayList<>(stored.size());
         for (Object part : stored) {
             if (part == null) {
                 throw new IncompatibleTypeException("the field " + where + " holds a null among its elements");
             }
-            Optional<Object> one = element.shown(part, where);
-            if (one.isEmpty()) {
-                return Optional.empty();
-            }
-            shown.add(one.get());
+            shown(part, where).ifPresent(shown::add);
         }
-        return Optional.of(
-                stored instanceof Set
-                        ? Collections.unmodifiableSet((Set<?>) shown)
-                        : Collections.unmodifiableList((List<?>) shown));
+        return shown instanceof Set<Object> set
+                ? Collections.unmodifiableSet(set)
+                : Collections.unmodifiableList((List<Object>) shown);
+    }
+
+    boolean hasConstants() {
+        return type.isEnum() || (element != null && element.hasConstants());
     }
 
     static boolean isInteger(Class<?> type) {

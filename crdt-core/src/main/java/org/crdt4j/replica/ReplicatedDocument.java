@@ -58,6 +58,20 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
     }
 
     /**
+     * Returns whether the document has a field at this replica. It has none before its first write and after {@link #delete}. A record whose
+     * components all have their defaults writes no field.
+     */
+    public boolean exists() {
+        return object.read(document -> !document.isVacant());
+    }
+
+    /** Like {@link #read(Class)}, but empty if the document does not {@linkplain #exists exist}. */
+    public <R extends Record> Optional<R> find(Class<R> type) {
+        Policy<R> policy = Policy.of(type);
+        return object.read(document -> document.isVacant() ? Optional.empty() : Optional.of(document.read(policy)));
+    }
+
+    /**
      * Runs a query on the document, for instance {@code it -> it.at("address", "city").value()}.
      *
      * @param <A> the answer
@@ -78,8 +92,11 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * @throws ArithmeticException if a counter would overflow; other components may have been written
      */
     public void write(Record record) {
-        object.checkUpdate(document -> document.write(record));
-        object.update(document -> document.write(record));
+        replace(record.getClass(), record);
+    }
+
+    private <R extends Record> void replace(Class<R> type, Record record) {
+        update(type, present -> type.cast(record));
     }
 
     /**

@@ -372,7 +372,7 @@ class DocumentRecordTest {
         assertTrue(unwritten.contains("Node is nested deeper"), unwritten);
         assertTrue(madrid.isVacant());
         dublin.at(Collections.nCopies(Document.MAX_DEPTH, "next").toArray(String[]::new))
-                .touchDocument();
+                .touch(Kind.DOCUMENT);
         String unread = refusal(() -> dublin.read(Node.class));
         assertTrue(unread.contains("Node is nested deeper"), unread);
     }

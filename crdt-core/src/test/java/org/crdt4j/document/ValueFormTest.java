@@ -87,9 +87,9 @@ class ValueFormTest {
 
     @Test
     void typeArguments_areThoseOfTheDeclaration() {
-        assertEquals(Size.class, ValueForm.argument(declared("sizes")));
-        assertEquals(Size.class, ValueForm.argument(declared("one")));
-        assertEquals(Object.class, ValueForm.argument(declared("raw")));
+        assertEquals(Size.class, ValueForm.argument(declared("sizes"), 0));
+        assertEquals(Size.class, ValueForm.argument(declared("one"), 0));
+        assertEquals(Object.class, ValueForm.argument(declared("raw"), 0));
         assertEquals(List.class, ValueForm.rawClass(declared("sizes")));
         assertEquals(Set.class, ValueForm.rawClass(declared("raw")));
         assertEquals(Object.class, ValueForm.rawClass(declared("any")));

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.sequence.MovableList;
+import org.crdt4j.sequence.RichText;
+import org.crdt4j.sequence.Sequence;
+import org.crdt4j.sequence.Text;
+import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a field as a Java value, and finds the edits that write a change of that value. All checks are made while the edits are collected, so
+ * a refusal changes nothing.
+ *
+ * @param kind the kind of the field
+ * @param form the form of the value; for a set or a list, that of the elements
+ * @param given the policy of a nested record, null for that of its annotations
+ * @param entries the form of the entries if the field is a nested document that holds a map
+ */
+record FieldForm(
+        Kind kind,
+        ValueForm form,
+        @Nullable Policy<?> given,
+        @Nullable MapForm entries) {
+
+    Policy<?> nested() {
+        return given != null ? given : Policy.of(form.type().asSubclass(Record.class));
+    }
+
+    /** Returns the value of a field, empty if it is absent or an enum constant that this version does not have. */
+    Optional<Object> read(Document document, List<String> names, int depth) {
+        String name = names.get(names.size() - 1);
+        return document.readAt(names, kind, live -> valueOf(live, name, depth)).flatMap(value -> value);
+    }
+
+    private Optional<Object> valueOf(Object live, String name, int depth) {
+        return switch (kind) {
+            case REGISTER -> ((LastWriterWinsRegister<?>) live).value().flatMap(value -> form.shownInPart(value, name));
+            case MULTI_VALUE -> Optional.of(form.shownOf(((MultiValueRegister<?>) live).value(), name));
+            case COUNTER -> Optional.of(form.exact(((ResettableCounter) live).bigValue()));
+            case SET -> Optional.of(form.shownOf(((AddWinsSet<?>) live).elements(), name));
+            case LIST -> Optional.of(form.shownOf(((Sequence<?>) live).value(), name));
+            case MOVABLE_LIST -> Optional.of(form.shownOf(((MovableList<?>) live).value(), name));
+            case TEXT -> Optional.of(((Text) live).value());
+            case RICH_TEXT -> Optional.of(((RichText) live).text());
+            case FLAG -> Optional.of(((EnableWinsFlag) live).isEnabled());
+            case DOCUMENT ->
+                Optional.of(
+                        entries != null
+                                ? entries.read((Document) live, name, depth + 1)
+                                : nested().read((Document) live, depth + 1));
+        };
+    }
+
+    /**
+     * Adds the edits that change a field from one value to another.
+     *
+     * @param before the value that was read, null if the field was absent
+     * @param after the new value, null to remove the field
+     */
+    void compare(Place place, @Nullable Object before, @Nullable Object after, List<Runnable> edits) {
+        if (Objects.deepEquals(before, after)) {
+            return;
+        }
+        if (after == null) {
+            edits.add(() -> place.removeOnly(kind));
+            return;
+        }
+        switch (kind) {
+            case REGISTER -> edits.add(register(place, after));
+            case MULTI_VALUE -> edits.add(multiValue(place, (Set<?>) after));
+            case COUNTER -> {
+                long amount = big(after).subtract(big(before)).longValueExact();
+                edits.add(() -> place.increment(amount));
+            }
+            case SET -> set(place, before == null ? Set.of() : (Set<?>) before, (Set<?>) after, edits);
+            case LIST, MOVABLE_LIST ->
+                edits.add(list(place, before == null ? List.of() : (List<?>) before, (List<?>) after));
+            case TEXT, RICH_TEXT -> edits.add(text(place, before == null ? "" : (String) before, (String) after));
+            case FLAG -> edits.add(Boolean.TRUE.equals(after) ? place::enable : place::disable);
+            case DOCUMENT -> document(place, before, after, edits);
+        }
+    }
+
+    static BigInteger big(@Nullable Object number) {
+        return number instanceof BigInteger big
+                ? big
+                : BigInteger.valueOf(number == null ? 0 : ((Number) number).longValue());
+    }
+
+    private Runnable register(Place place, Object after) {
+        ValueForm element = form.element();
+        Object stored;
+        if (element != null && element.hasConstants() && place.value().orElse(null) instanceof Collection<?> present) {
+            List<Object> items = new StoredList(present, element, place.toString())
+                    .replacedBy(new ArrayList<>((Collection<?>) after));
+            stored = after instanceof Set
+                    ? Collections.unmodifiableSet(new LinkedHashSet<>(items))
+                    : Collections.unmodifiableList(items);
+        } else {
+            stored = form.stored(after);
+        }
+        return () -> place.assign(stored);
+    }
+
+    private Runnable multiValue(Place place, Set<?> after) {
+        if (after.size() > 1) {
+            throw new IllegalArgumentException(
+                    place + " can only be assigned one value: concurrent assignments make several, a write does not");
+        }
+        if (after.isEmpty()) {
+            return () -> place.removeOnly(Kind.MULTI_VALUE);
+        }
+        Object stored = form.stored(after.iterator().next());
+        return () -> place.assignMultiValue(stored);
+    }
+
+    private void set(Place place, Set<?> before, Set<?> after, List<Runnable> edits) {
+        for (Object element : after) {
+            Object stored = form.stored(element);
+            if (!before.contains(element)) {
+                edits.add(() -> place.add(stored));
+            }
+        }
+        Set<Object> removed = new HashSet<>(before);
+        removed.removeIf(after::contains);
+        /* an element may be stored in several integer types at once */
+        for (Object stored : removed.isEmpty() ? Set.of() : place.elements()) {
+            if (form.shown(stored, place.toString()).filter(removed::contains).isPresent()) {
+                edits.add(() -> place.remove(stored));
+            }
+        }
+    }
+
+    /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
+    private Runnable list(Place place, List<?> before, List<?> after) {
+        StoredList present =
+                new StoredList(kind == Kind.LIST ? place.list() : place.movableList(), form, place.toString());
+        List<Object> old = present.storedFormOf(before);
+        List<Object> now = present.storedFormOf(after);
+        Set<Object> known = new HashSet<>(old);
+        now.stream().filter(item -> !known.contains(item)).forEach(place.document()::admit);
+        return kind == Kind.LIST
+                ? () -> place.updateList(list -> list.edit(old, now))
+                : () -> place.updateMovableList(list -> list.edit(old, now));
+    }
+
+    private Runnable text(Place place, String before, String after) {
+        return kind == Kind.TEXT
+                ? () -> place.updateText(text -> text.edit(before, after))
+                : () -> place.updateRichText(rich -> rich.edit(before, after));
+    }
+
+    private void document(Place place, @Nullable Object before, Object after, List<Runnable> edits) {
+        if (before == null) {
+            edits.add(() -> place.touch(Kind.DOCUMENT));
+        }
+        if (entries != null) {
+            entries.compare(place, before == null ? Map.of() : (Map<?, ?>) before, (Map<?, ?>) after, edits);
+            return;
+        }
+        Object old = before != null ? before : nested().read(null, place.names().size() + 1);
+        nested().compare(place.document(), place.names(), old, after, edits);
+    }
+}

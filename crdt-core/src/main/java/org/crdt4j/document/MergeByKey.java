@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Merges a {@code Map} component of a record key by key. Changes of different keys are independent, and a change of a key wins over its
+ * concurrent removal. Without this annotation the whole map is one register, in which one of two concurrent changes is lost.
+ *
+ * <pre>{@code
+ * record Cart(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items, @MergeByKey Map<String, String> notes) {}
+ * }</pre>
+ *
+ * <p>The keys are strings, integers, enums, {@code UUID}s or {@code LocalDate}s, and the map is read in their order. It is stored as a {@link
+ * Kind#DOCUMENT} with a field for each key, so {@code at("items", "milk").increment(1)} changes one entry without reading the others.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface MergeByKey {
+
+    /** {@return how the values are joined} */
+    MapKind value() default MapKind.VALUES;
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+
+/**
+ * The items that a field holds, and how one version of a record sees them. Another version may have stored an item in another integer type, or
+ * an enum constant that this one does not show. A list that this version writes keeps both as they are.
+ */
+final class StoredList {
+
+    private static final int NEW = -1;
+
+    private final ValueForm form;
+    private final List<Object> shown = new ArrayList<>();
+    private final List<Object> stored = new ArrayList<>();
+
+    /* the hidden items, by the number of shown items before them */
+    private final Map<Integer, List<Object>> hidden = new HashMap<>();
+
+    StoredList(Collection<?> items, ValueForm form, String where) {
+        this.form = form;
+        for (Object item : items) {
+            Optional<Object> one = form.shown(item, where);
+            if (one.isPresent()) {
+                shown.add(one.get());
+                stored.add(item);
+            } else {
+                hidden.computeIfAbsent(shown.size(), none -> new ArrayList<>()).add(item);
+            }
+        }
+    }
+
+    /** Returns a list of the record in stored form, without the hidden items. */
+    List<Object> storedFormOf(List<?> items) {
+        int[] origins = originsOf(items);
+        List<Object> result = new ArrayList<>(items.size());
+        for (Object item : items) {
+            int origin = origins[result.size()];
+            result.add(origin == NEW ? form.stored(item) : stored.get(origin));
+        }
+        return result;
+    }
+
+    /** Returns a list of the record in stored form. Each hidden item follows the nearest earlier item that stays. */
+    List<Object> replacedBy(List<?> items) {
+        int[] origins = originsOf(items);
+        boolean[] stays = new boolean[shown.size()];
+        Arrays.stream(origins).filter(origin -> origin != NEW).forEach(origin -> stays[origin] = true);
+        List<Object> known = storedFormOf(items);
+        List<Object> result = new ArrayList<>();
+        addHidden(0, stays, result);
+        for (int index = 0; index < origins.length; index++) {
+            result.add(known.get(index));
+            if (origins[index] != NEW) {
+                addHidden(origins[index] + 1, stays, result);
+            }
+        }
+        return result;
+    }
+
+    /* adds the hidden items from a place up to the next item that stays */
+    private void addHidden(int from, boolean[] stays, List<Object> result) {
+        for (int place = from; place == from || (place <= stays.length && !stays[place - 1]); place++) {
+            result.addAll(hidden.getOrDefault(place, List.of()));
+        }
+    }
+
+    /* For each item, the index of the shown item that it is. Equal items are paired from both ends, and in order between them. */
+    private int[] originsOf(List<?> list) {
+        List<?> items = new ArrayList<>(list);
+        int[] origins = new int[items.size()];
+        int start = 0;
+        int end = items.size();
+        int shownEnd = shown.size();
+        for (; start < end && start < shownEnd && shown.get(start).equals(items.get(start)); start++) {
+            origins[start] = start;
+        }
+        while (start < end && start < shownEnd && shown.get(shownEnd - 1).equals(items.get(end - 1))) {
+            origins[--end] = --shownEnd;
+        }
+        Map<Object, Queue<Integer>> unpaired = new HashMap<>();
+        for (int index = start; index < shownEnd; index++) {
+            unpaired.computeIfAbsent(shown.get(index), none -> new ArrayDeque<>(1))
+                    .add(index);
+        }
+        for (int index = start; index < end; index++) {
+            Queue<Integer> equal = unpaired.get(items.get(index));
+            origins[index] = equal == null || equal.isEmpty() ? NEW : equal.remove();
+        }
+        return origins;
+    }
+}
