@@ -15,7 +15,9 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.document.Kind;
+import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.OrElse;
 import org.crdt4j.op.OpAddWinsSet;
 import org.crdt4j.op.OpCounterMap;
@@ -93,6 +95,30 @@ final class TypesTest {
     record Profile(
             @OrElse("") String name, @MergeAs(Kind.COUNTER) long visits, Set<String> tags, Address address) {}
     // end
+
+    @Test
+    void basket() throws Throwable {
+        assertEquals(List.of("Basket[items={milk=3}]"), Printed.by(TypesTest::showBasket));
+    }
+
+    // snippet: basket-record
+    record Basket(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items) {}
+    // end
+
+    private static void showBasket() {
+        Replica dublin = Replica.builder("dublin").open();
+        Replica madrid = Replica.builder("madrid").open();
+        // snippet: basket
+        var inDublin = dublin.document("basket/ann");
+        var inMadrid = madrid.document("basket/ann");
+        inDublin.write(new Basket(Map.of("milk", 2)));
+        inMadrid.write(new Basket(Map.of("milk", 1, "tea", 1))); // at the same time
+        inMadrid.update(basket -> basket.at("items", "tea").increment(-1)); // one entry, by path
+        madrid.deltasSince(dublin.version()).forEach(dublin::receive);
+
+        System.out.println(inDublin.read(Basket.class)); // Basket[items={milk=3}]
+        // end
+    }
 
     private static void showDocument() {
         Replica dublin = Replica.builder("dublin").open();
