@@ -93,7 +93,7 @@ public interface Lattice<V> {
     }
 
     /**
-     * Returns a lattice of sets that only grow.
+     * Returns a lattice of sets that only grow. Joining a few elements to the result of an earlier join takes O(log n), amortised.
      *
      * @param <E> the elements; they need {@code equals} and {@code hashCode} and must be immutable
      * @return the lattice of sets, whose join is the union

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.internal.LayeredMap;
 
 /** A lattice of maps; each key joins independently. */
 record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
@@ -19,17 +19,17 @@ record MapLattice<K, V>(Lattice<V> values) implements Lattice<Map<K, V>> {
 
     @Override
     public Map<K, V> join(Map<K, V> one, Map<K, V> other) {
-        Map<K, V> joined = null;
+        LayeredMap<K, V> joined = null;
         for (Map.Entry<K, V> entry : other.entrySet()) {
             V mine = one.get(entry.getKey());
             V before = mine == null ? values.bottom() : mine;
             V after = values.join(before, entry.getValue());
             if (!after.equals(before)) {
-                joined = joined == null ? new HashMap<>(one) : joined;
+                joined = joined == null ? LayeredMap.copyOf(one) : joined;
                 joined.put(entry.getKey(), after);
             }
         }
-        return joined == null ? one : Collections.unmodifiableMap(joined);
+        return joined == null ? one : joined.readOnly();
     }
 
     @Override

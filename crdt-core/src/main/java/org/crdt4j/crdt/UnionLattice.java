@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import java.util.Collections;
+import java.util.AbstractSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.crdt4j.internal.Halving;
-import org.crdt4j.internal.Sets;
+import org.crdt4j.internal.LayeredMap;
 
 /** Sets that only grow. */
 record UnionLattice<E>() implements Lattice<Set<E>> {
@@ -17,7 +19,47 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
 
     @Override
     public Set<E> join(Set<E> one, Set<E> other) {
-        return one.containsAll(other) ? one : Collections.unmodifiableSet(Sets.union(one, other));
+        if (one.containsAll(other)) {
+            return one;
+        }
+        LayeredMap<E, Boolean> joined;
+        if (one instanceof Union<E> union) {
+            joined = LayeredMap.copyOf(union.elements);
+        } else {
+            joined = new LayeredMap<>();
+            one.forEach(element -> joined.put(element, true));
+        }
+        for (E element : other) {
+            if (joined.get(element) == null) {
+                joined.put(element, true);
+            }
+        }
+        return new Union<>(joined.readOnly());
+    }
+
+    /** The result of a join, which shares its elements with later ones. */
+    private static final class Union<E> extends AbstractSet<E> {
+
+        private final Map<E, Boolean> elements;
+
+        Union(Map<E, Boolean> elements) {
+            this.elements = elements;
+        }
+
+        @Override
+        public Iterator<E> iterator() {
+            return elements.keySet().iterator();
+        }
+
+        @Override
+        public int size() {
+            return elements.size();
+        }
+
+        @Override
+        public boolean contains(Object element) {
+            return elements.containsKey(element);
+        }
     }
 
     @Override

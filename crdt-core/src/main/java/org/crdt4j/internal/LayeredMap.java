@@ -35,6 +35,16 @@ public final class LayeredMap<K, V> {
         isShared = true;
     }
 
+    /** Returns a map that begins with the entries of any other one. Takes O(1) if that is {@linkplain #readOnly read-only}. */
+    public static <K, V> LayeredMap<K, V> copyOf(Map<K, V> map) {
+        if (map instanceof Layer<K, V>) {
+            return new LayeredMap<>(map);
+        }
+        LayeredMap<K, V> copy = new LayeredMap<>();
+        map.forEach(copy::put);
+        return copy;
+    }
+
     public int size() {
         return top.size;
     }
@@ -108,6 +118,12 @@ public final class LayeredMap<K, V> {
     public Map<K, V> snapshot() {
         isShared = true;
         return now();
+    }
+
+    /** Returns a snapshot that refuses changes, for applications. Takes O(1). */
+    public Map<K, V> readOnly() {
+        isShared = true;
+        return top;
     }
 
     /** The entries of one layer and of those below it. */

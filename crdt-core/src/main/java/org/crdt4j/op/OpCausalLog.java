@@ -35,8 +35,8 @@ import org.crdt4j.log.LogStore;
  * <p>Its operations need causal delivery, see {@link CausalDelivery}. So no post appears before the posts that it answers. The name of a
  * post is the dot of its operation.
  *
- * <p>An append takes O(log n + concurrent posts) if its place is near the end; a late post moves the references of all posts after it. A
- * clear takes O(n). The dot, the time and the parents of a post are kept permanently; in addition to the posts, the state has two numbers
+ * <p>A post takes O(log n + concurrent posts), however late it is. A
+ * clear takes O(n log n). The dot, the time and the parents of a post are kept permanently; in addition to the posts, the state has two numbers
  * for each replica, and there are no tombstones. Items must be immutable. Not thread-safe.
  *
  * <p>Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978; Terry et al., "Managing Update Conflicts in Bayou",
@@ -97,7 +97,7 @@ public final class OpCausalLog<E>
         return kernel().entries();
     }
 
-    /** Returns the items of the posts, in order. Takes O(n). */
+    /** Returns the items of the posts, in order. Takes O(1). */
     @Override
     public List<E> value() {
         return kernel().value();

@@ -176,7 +176,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      *
      * <p>The handles of {@code tx} see the earlier writes of the same update; other threads see them when it is complete. If the code
      * throws or a value cannot be sent, nothing changes. Peers apply the event atomically, from a push or an answer, with the exceptions in
-     * docs/sync-protocol.md. Each changed object is copied once, so for large objects this costs more than a single update.
+     * docs/sync-protocol.md. See {@link Transaction} for the cost.
      *
      * @param changes changes objects that it gets from the transaction; it may only read the replica itself
      * @throws IllegalStateException inside an update or a query, or if the replica is closed

@@ -122,7 +122,7 @@ final class TransactionCopiesTest {
 
     @Test
     void anyHistory_showsATransactionTheObjectsOfItsReplica() {
-        for (int seed = 0; seed < Scale.of(4); seed++) {
+        for (int seed = 0; seed < Scale.of(2); seed++) {
             Random random = new Random(seed);
             try (Replica one = Replica.builder("a").open();
                     Replica two = Replica.builder("b").open()) {

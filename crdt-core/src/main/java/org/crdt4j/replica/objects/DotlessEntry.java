@@ -91,8 +91,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
             return copy;
         }
         D content = hold(Crdt::state);
-        /* an immutable value is shared with its copy */
-        spare = crdt() instanceof LatticeCrdt<?, ?> ? null : SpareCopy.forSize(sizeOf(content, state.codec()));
+        spare = SpareCopy.forSize(sizeOf(content, state.codec()));
         return with(content, ObjectContext.copyOf(state, this));
     }
 
