@@ -3,7 +3,6 @@ package org.crdt4j.sequence;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +115,7 @@ final class Items<E> {
         if (known == null) {
             List<E> all = new ArrayList<>(size());
             tree.forEach((slot, value) -> all.add(value));
-            known = Collections.unmodifiableList(all);
+            known = List.copyOf(all);
             flat = known;
         }
         return known;
@@ -151,7 +150,9 @@ final class Items<E> {
             changed = changed.without(Slot.of(key, old));
         }
         if (now != null) {
-            changed = changed.with(Slot.of(key, now), valueOf(now));
+            Slot slot = Slot.of(key, now);
+            boolean isAppended = old == null && size() > 0 && tree.keyAt(size() - 1).compareTo(slot) < 0;
+            changed = isAppended ? tree.withEntryAt(size(), slot, valueOf(now)) : changed.with(slot, valueOf(now));
         }
         return changed == tree ? this : new Items<>(changed);
     }
