@@ -151,7 +151,8 @@ final class Items<E> {
         }
         if (now != null) {
             Slot slot = Slot.of(key, now);
-            boolean isAppended = old == null && size() > 0 && tree.keyAt(size() - 1).compareTo(slot) < 0;
+            boolean isAppended =
+                    old == null && size() > 0 && tree.keyAt(size() - 1).compareTo(slot) < 0;
             changed = isAppended ? tree.withEntryAt(size(), slot, valueOf(now)) : changed.with(slot, valueOf(now));
         }
         return changed == tree ? this : new Items<>(changed);

@@ -101,6 +101,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         return items().values();
     }
 
+    /** Returns the current values in O(1). Reading one of them takes O(log n). */
     @Override
     public List<E> snapshot() {
         return items().view();

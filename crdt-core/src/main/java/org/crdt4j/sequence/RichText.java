@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * a name each. An undo restores replaced marks, and restored text has its former marks.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps; a mark takes effect once both of its ends have arrived. An edit costs what
- * it costs in a text, plus O(log marks), also with an observer. Marking a range takes that time for each mark that begins or ends in it.
- * The first use after loading or compaction indexes all marks. Not thread-safe.
+ * it costs in a text, plus O(log marks), also with an observer. Marking a range takes that time for each mark that begins or ends in it,
+ * and so does a deletion that is recorded for undo, which also counts the removed text beside it. The first use after loading or compaction indexes all marks. Not thread-safe.
  *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */

@@ -7,12 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ListChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedMovableList;
@@ -50,6 +56,48 @@ class MovableListTest {
 
         assertEquals(List.of("b", "a", "c", "d"), alice.value());
     }
+
+    @Test
+    void anyTwoVersions_keepTheirValues_andAreReportedAsWhatLiesBetween() {
+        for (int seed = 0; seed < Scale.of(3); seed++) {
+            Random random = new Random(seed);
+            MovableList<String> list = list(1);
+            List<String> model = new ArrayList<>(Collections.nCopies(150, "first"));
+            list.addAll(0, model);
+            List<Version> versions = new ArrayList<>();
+            for (int step = 0; step < 200; step++) {
+                int index = random.nextInt(model.size());
+                int other = random.nextInt(model.size());
+                switch (random.nextInt(4)) {
+                    case 0 -> {
+                        list.add(index, "added " + step);
+                        model.add(index, "added " + step);
+                    }
+                    case 1 -> {
+                        list.set(index, "set " + step);
+                        model.set(index, "set " + step);
+                    }
+                    case 2 -> {
+                        list.move(index, other);
+                        model.add(other, model.remove(index));
+                    }
+                    default -> {
+                        list.remove(index);
+                        model.remove(index);
+                    }
+                }
+                versions.add(new Version(list.frozenStore(), list.snapshot(), List.copyOf(model)));
+                Version from = versions.get(random.nextInt(versions.size()));
+                Version to = versions.get(random.nextInt(versions.size()));
+                List<String> shown = new ArrayList<>(from.snapshot());
+                assertEquals(from.values(), shown, "seed " + seed);
+                Optional.ofNullable(list.change(from.store(), to.store())).ifPresent(change -> change.applyTo(shown));
+                assertEquals(to.values(), shown, "seed " + seed);
+            }
+        }
+    }
+
+    private record Version(DotMap<String, DotFun<Item<String>>> store, List<String> snapshot, List<String> values) {}
 
     @Test
     void concurrentSetAndMove_bothCount() {
