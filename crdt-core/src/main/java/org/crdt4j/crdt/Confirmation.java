@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import java.util.Set;
+import org.crdt4j.internal.PersistentSet;
 
 /**
  * The progress of confirmations.
@@ -14,16 +15,9 @@ import java.util.Set;
  */
 public record Confirmation<P>(boolean isConfirmed, boolean isSealed, Set<P> confirmed, Set<P> outstanding) {
 
-    /**
-     * Copies the sets.
-     *
-     * @param isConfirmed whether enough have confirmed; once true, it stays so
-     * @param isSealed whether the set of participants is final
-     * @param confirmed all who have confirmed, including others than participants
-     * @param outstanding participants who have not confirmed yet
-     */
+    /** Makes the sets immutable. */
     public Confirmation {
-        confirmed = Set.copyOf(confirmed);
-        outstanding = Set.copyOf(outstanding);
+        confirmed = PersistentSet.immutable(confirmed);
+        outstanding = PersistentSet.immutable(outstanding);
     }
 }
