@@ -43,6 +43,6 @@ public interface AnyWorker {
     /** Returns the encoded states in hexadecimal, by the name of the object. */
     Map<String, String> states();
 
-    /** Returns the changes that listeners received since the last call, by the name of the object. */
+    /** Returns the {@linkplain Workload#effectOf effect} of the changes that listeners have received, by the name of the object. */
     Map<String, String> heard();
 }

@@ -28,6 +28,7 @@ import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.LastWriterWinsSet;
 import org.crdt4j.set.RemoveWinsSet;
 import org.crdt4j.tree.MovableTree;
+import org.crdt4j.tree.TreeChange;
 
 /** Sets, maps, documents, logs and trees: what 0.1.0 has. */
 public final class CollectionWorkload implements Workload {
@@ -37,6 +38,33 @@ public final class CollectionWorkload implements Workload {
             String owner,
             @MergeAs(Kind.COUNTER) long visits,
             @MergeAs(Kind.SET) Set<String> goods) {}
+
+    private static final String TREE = "large tree";
+
+    private final Map<Object, Object> parents = new HashMap<>();
+    private final Map<Object, Object> names = new HashMap<>();
+
+    /** The releases report each operation of a tree, today's version combines those that arrive together. Both must build the same tree. */
+    @Override
+    public Object effectOf(String object, List<Object> changes) {
+        if (!object.equals(TREE)) {
+            return changes;
+        }
+        for (Object each : changes) {
+            TreeChange<?, ?> change = (TreeChange<?, ?>) each;
+            change.removed().forEach(node -> {
+                parents.remove(node.id());
+                names.remove(node.id());
+            });
+            change.added().forEach(node -> {
+                parents.put(node.id(), node.parent());
+                names.put(node.id(), node.name());
+            });
+            change.moved().forEach(node -> parents.put(node.id(), node.to()));
+            change.renamed().forEach(node -> names.put(node.id(), node.after()));
+        }
+        return List.of(parents, names);
+    }
 
     @Override
     public boolean hasCanonicalChanges() {
@@ -60,7 +88,7 @@ public final class CollectionWorkload implements Workload {
                 log("large log").encodedAs(CausalLog.type()),
                 reservations("large reservations").encodedAs(Reservations.type()),
                 operationBasedSet("large op set"),
-                tree("large tree"));
+                tree(TREE));
     }
 
     private static Subject set(String name, Function<ReplicaObjects, ReplicatedSet<String>> set) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -155,6 +156,18 @@ public final class MixedCluster {
 
     private static void assertEach(Map<String, String> old, Map<String, String> other, String what, String where) {
         assertEquals(old.keySet(), other.keySet(), where);
-        old.forEach((name, expected) -> assertEquals(expected, other.get(name), what + " of " + name + ", " + where));
+        old.forEach((name, expected) -> {
+            String actual = other.get(name);
+            int difference = Arrays.mismatch(expected.toCharArray(), actual.toCharArray());
+            if (difference >= 0) {
+                assertEquals(
+                        around(expected, difference), around(actual, difference), what + " of " + name + ", " + where);
+            }
+        });
+    }
+
+    /** The texts are too long for a failure message. */
+    private static String around(String text, int index) {
+        return text.substring(Math.max(0, index - 100), Math.min(text.length(), index + 200));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
@@ -15,7 +16,7 @@ import org.crdt4j.replica.Replica;
 public final class WorkerProgram implements AnyWorker {
     private final List<byte[]> pushed = new ArrayList<>();
     private final Map<String, Object> mirrors = new TreeMap<>();
-    private final Map<String, List<Object>> heard = new TreeMap<>();
+    private final Map<String, Supplier<String>> heard = new TreeMap<>();
     private Subjects subjects = new Subjects(List.of());
     private Replica replica = EveryType.replica("closed").open();
 
@@ -31,7 +32,11 @@ public final class WorkerProgram implements AnyWorker {
             for (Subject subject : workload.subjects()) {
                 List<Object> changes = new ArrayList<>();
                 if (workload.hasCanonicalChanges()) {
-                    heard.put(subject.name(), changes);
+                    heard.put(subject.name(), () -> {
+                        String effect = Subjects.text(workload.effectOf(subject.name(), changes));
+                        changes.clear();
+                        return effect;
+                    });
                 }
                 replica.onChange(subject.name(), event -> changes.add(event.change()));
                 subject.mirror().ifPresent(listener -> mirrors.put(subject.name(), listener.apply(replica)));
@@ -128,10 +133,7 @@ public final class WorkerProgram implements AnyWorker {
     @Override
     public Map<String, String> heard() {
         Map<String, String> texts = new TreeMap<>();
-        heard.forEach((name, changes) -> {
-            texts.put(name, Subjects.text(changes));
-            changes.clear();
-        });
+        heard.forEach((name, effect) -> texts.put(name, effect.get()));
         return texts;
     }
 }

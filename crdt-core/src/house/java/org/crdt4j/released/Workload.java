@@ -15,6 +15,11 @@ public interface Workload {
         return false;
     }
 
+    /** {@return what must be equal in all versions after a listener of an object has received these further changes} */
+    default Object effectOf(String object, List<Object> changes) {
+        return changes;
+    }
+
     /** Registers the types that are not built in. */
     default void register(ReplicaBuilder replica) {}
 }
