@@ -93,7 +93,7 @@ final class BuiltinCosts {
     /** The name under which records are listed, which are no type of their own. */
     static final String RECORD = "record";
 
-    /* An element of a text is this line without one character: the text is long, and has as many removed runs as elements. */
+    /* An element of a text is a line, so that the text has many leaves. Every fourth line loses a character, which leaves a removed run. */
     private static final String LINE = "The quick brown fox jumps again.\n";
     private static final int WIDTH = LINE.length() - 1;
 
@@ -325,7 +325,9 @@ final class BuiltinCosts {
     private void texts() {
         type(Text.type(), (text, n) -> {
                     text.append(LINE);
-                    text.delete(text.length() - 9, text.length() - 8);
+                    if (n % 4 == 3) {
+                        text.delete(text.length() - 9, text.length() - 8);
+                    }
                 })
                 .also(Placement.inDocument(Place::updateText))
                 .change("keystroke", (text, n) -> text.insert(n * WIDTH, "x"))
@@ -341,7 +343,9 @@ final class BuiltinCosts {
                 .query("subSequence", text -> use(text.subSequence(7, 27)));
         type(RichText.type(), (text, n) -> {
                     text.append(LINE);
-                    text.delete(text.length() - 9, text.length() - 8);
+                    if (n % 4 == 3) {
+                        text.delete(text.length() - 9, text.length() - 8);
+                    }
                     if (n % 4 == 1) {
                         text.mark(text.length() - 20, text.length() - 15, "bold", true);
                     }

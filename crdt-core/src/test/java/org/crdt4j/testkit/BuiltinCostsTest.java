@@ -3,9 +3,16 @@ package org.crdt4j.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.OpType;
@@ -18,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BuiltinCostsTest {
 
     private static final Map<String, List<CostLaws<?>>> LAWS = BuiltinCosts.all();
+
+    private static final Pattern BOUND = Pattern.compile("O\\(([^)]+)\\)");
+    private static final Pattern SMALL_TERM = Pattern.compile("1|log n|(log )?replicas|concurrent \\w+|hashes|depth");
 
     static Stream<String> chosen() {
         String names = System.getProperty("costs");
@@ -38,5 +48,55 @@ class BuiltinCostsTest {
                 .filter(name -> !LAWS.containsKey(name))
                 .toList();
         assertEquals(List.of(), missing, "BuiltinCosts has to say how these types grow and change");
+    }
+
+    static Stream<String> described() {
+        return LAWS.keySet().stream();
+    }
+
+    /** The table may promise a small cost only where the law demands it, and may admit a large one only where the law does. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("described")
+    void tableOfCostsSaysWhatTheLawChecks(String type) throws IOException {
+        List<String> row = rowOf(type);
+        boolean readsWhole = LAWS.get(type).stream().anyMatch(CostLaws::readsWhole);
+        assertTrue(BOUND.matcher(row.get(1)).find(), () -> "no cost in " + row);
+        assertEquals(readsWhole, growsWithSize(row.get(1)), () -> "the cost of a change in " + row);
+        assertFalse(growsWithSize(row.get(2)), () -> "the cost of a join in " + row);
+    }
+
+    private static boolean growsWithSize(String cell) {
+        return BOUND.matcher(cell)
+                .results()
+                .flatMap(bound -> Stream.of(bound.group(1).split(" \\+ ")))
+                .anyMatch(term -> !SMALL_TERM.matcher(term).matches());
+    }
+
+    /* An operation-based type without a row has that of its state-based twin. */
+    private static List<String> rowOf(String type) throws IOException {
+        String page = Files.readString(Path.of("..", "docs", "types.md"));
+        List<List<String>> rows = page.substring(page.indexOf("## Costs"), page.indexOf("## Limits"))
+                .lines()
+                .filter(line -> line.startsWith("| "))
+                .map(line -> Stream.of(line.substring(1).split("\\|"))
+                        .map(String::strip)
+                        .toList())
+                .toList();
+        return Stream.of(type, type.replaceFirst("^op-", ""))
+                .map(BuiltinCostsTest::heading)
+                .flatMap(heading -> rows.stream()
+                        .filter(row -> List.of(row.get(0).split(", ")).contains(heading)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the costs in docs/types.md need a row for " + type));
+    }
+
+    /* add-wins-set(parameters) is the class AddWinsSet */
+    private static String heading(String type) {
+        if (type.equals(BuiltinCosts.RECORD)) {
+            return "a record in a `Document`";
+        }
+        return Stream.of(type.replaceFirst("\\(.*", "").split("-"))
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining("", "`", "`"));
     }
 }
