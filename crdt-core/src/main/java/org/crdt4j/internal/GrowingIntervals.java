@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 public final class GrowingIntervals {
 
-    /* The intervals are in bounds between `from` and `to`. An array that was returned or received is never modified: the next change copies
+    /* The intervals are in bounds between `from` and `to`. An array that was received is never modified: the next change copies
      * it once. */
 
     private static final int ROOM = 4;
@@ -129,12 +129,6 @@ public final class GrowingIntervals {
             System.arraycopy(bounds, from, all, 2, to - from);
             return all;
         }
-        if (from > 0 || to < bounds.length) {
-            bounds = Arrays.copyOfRange(bounds, from, to);
-            to -= from;
-            from = 0;
-        }
-        shared = true;
-        return bounds;
+        return shared && from == 0 && to == bounds.length ? bounds : Arrays.copyOfRange(bounds, from, to);
     }
 }

@@ -136,8 +136,8 @@ final class Elements {
         return known == null ? freezeRemovedElsewhere() : known;
     }
 
-    /* several threads may read a finished delta at once */
-    private synchronized CausalContext freezeRemovedElsewhere() {
+    /* several threads may read a finished delta at once; they compute equal contexts */
+    private CausalContext freezeRemovedElsewhere() {
         CausalContext names = Objects.requireNonNull(growing).snapshot();
         removedElsewhere = names;
         return names;
