@@ -109,6 +109,28 @@ final class Blocks {
         }
     }
 
+    /** Records that an item is taken out of the sequence; it must still have its neighbours. */
+    void removed(Item item) {
+        Block block = blockOf(item);
+        block.count(item, -1);
+        item.block = null;
+        near = null;
+        if (block.items > 0) {
+            if (block.first == item) {
+                block.first = Objects.requireNonNull(item.right);
+            }
+            return;
+        }
+        if (block.previous == null) {
+            head = block.next;
+        } else {
+            block.previous.next = block.next;
+        }
+        if (block.next != null) {
+            block.next.previous = block.previous;
+        }
+    }
+
     /** Records that {@code right} was merged into its left neighbour. */
     void merged(Item left, Item right) {
         Block from = blockOf(right);
@@ -193,16 +215,6 @@ final class Blocks {
             if (each == item) {
                 return all;
             }
-        }
-    }
-
-    /** Discards the index of a sequence. */
-    static void drop(Branch branch) {
-        if (branch.blocks != null) {
-            for (Item item = branch.start; item != null; item = item.right) {
-                item.block = null;
-            }
-            branch.blocks = null;
         }
     }
 

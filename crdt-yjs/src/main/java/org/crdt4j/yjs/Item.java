@@ -55,7 +55,7 @@ final class Item {
     @Nullable
     String key;
 
-    /** By kind: String or StringBuilder; a list; byte[]; {@link Branch}; {@link Mark}; {@link Guest}; a value. */
+    /** By kind: String, StringBuilder or {@link Slice}; a list; byte[]; {@link Branch}; {@link Mark}; {@link Guest}; a value. */
     @Nullable
     Object content;
 
@@ -140,19 +140,24 @@ final class Item {
     @Nullable
     Object cutAfter(int at) {
         if (kind == TEXT) {
-            String head = text().subSequence(0, at).toString();
-            String tail = text().subSequence(at, text().length()).toString();
+            CharSequence head = Slice.of(text(), 0, at);
+            CharSequence tail = Slice.of(text(), at, text().length());
             if (Character.isHighSurrogate(head.charAt(at - 1))) { // both halves of the pair are lost, at every peer
-                head = head.substring(0, at - 1) + '\ufffd';
-                tail = '\ufffd' + tail.substring(1);
+                head = head.toString().substring(0, at - 1) + '\ufffd';
+                tail = '\ufffd' + tail.toString().substring(1);
             }
             content = head;
             return tail;
         }
         if (kind == JSON || kind == VALUES) {
             List<@Nullable Object> all = values();
-            content = new ArrayList<>(all.subList(0, at));
-            return new ArrayList<>(all.subList(at, all.size()));
+            if (at < all.size() / 2) {
+                content = new ArrayList<>(all.subList(0, at));
+                return Rest.of(all, at);
+            }
+            List<@Nullable Object> tail = new ArrayList<>(all.subList(at, all.size()));
+            all.subList(at, all.size()).clear();
+            return tail;
         }
         return null;
     }
@@ -203,7 +208,7 @@ final class Item {
             builder.append(more);
         } else {
             StringBuilder longer = new StringBuilder(length + more.length() + 16);
-            content = longer.append(text()).append(more);
+            content = longer.append(text().toString()).append(more.toString());
         }
     }
 

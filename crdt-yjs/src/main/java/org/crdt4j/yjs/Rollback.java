@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs;
 
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** Rolls back all changes of this client in a transaction, before content is dropped or items are merged. */
 final class Rollback {
 
     private final Transaction transaction;
-    private final Set<Branch> changed = new HashSet<>();
 
     private Rollback(Transaction transaction) {
         this.transaction = transaction;
@@ -35,7 +32,6 @@ final class Rollback {
                 shorten(client.get(client.size() - 1), client.before);
             }
         }
-        changed.forEach(Blocks::drop);
         transaction.toMerge.removeIf(part -> part.clock >= part.client.end());
         Tidying.mergeCut(transaction.toMerge);
     }
@@ -43,17 +39,20 @@ final class Rollback {
     private void restore(ClientItems client, int clock, int end) {
         for (int i = client.indexOf(clock); i < client.size() && client.get(i).clock < end; i++) {
             Item item = client.get(i);
+            count(item, -1);
             item.deleted = false;
+            count(item, 1);
             if (item.key == null) {
                 item.parent().length += item.visible();
             }
-            changed.add(item.parent());
         }
     }
 
     private void remove(Item item) {
         Branch parent = item.parent();
-        changed.add(parent);
+        if (item.block != null) {
+            item.block.blocks.removed(item);
+        }
         if (item.left != null) {
             item.left.right = item.right;
         } else if (item.key == null) {
@@ -68,7 +67,6 @@ final class Rollback {
             parent.length -= item.visible();
         }
         item.deleted = true; // refuses edits of a shared type in it that is still referenced
-        item.block = null;
     }
 
     private static void restoreLatest(Branch parent, String key, Item item) {
@@ -81,10 +79,18 @@ final class Rollback {
 
     private void shorten(Item item, int end) {
         Branch parent = item.parent();
-        changed.add(parent);
+        count(item, -1);
         parent.length -= item.visible();
         item.cutAfter(end - item.clock);
         item.length = end - item.clock;
         parent.length += item.visible();
+        count(item, 1);
+    }
+
+    private static void count(Item item, int sign) {
+        if (item.block != null) {
+            item.block.count(item, sign);
+            item.block.blocks.forget();
+        }
     }
 }
