@@ -3,6 +3,7 @@ package org.crdt4j.testkit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,9 @@ import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.SetChange;
 import org.crdt4j.document.Document;
 import org.crdt4j.document.Kind;
+import org.crdt4j.document.MapKind;
 import org.crdt4j.document.MergeAs;
+import org.crdt4j.document.MergeByKey;
 import org.crdt4j.document.Place;
 import org.crdt4j.flag.DisableWinsFlag;
 import org.crdt4j.flag.EnableWinsFlag;
@@ -265,6 +268,8 @@ final class BuiltinCosts {
 
     record Ranked(@MergeAs(Kind.MOVABLE_LIST) List<Integer> items) {}
 
+    record Basket(@MergeByKey(MapKind.QUANTITIES) Map<String, Integer> items) {}
+
     record Written(@MergeAs(Kind.TEXT) String text) {}
 
     record Formatted(@MergeAs(Kind.RICH_TEXT) String text) {}
@@ -288,6 +293,10 @@ final class BuiltinCosts {
                 .change(
                         "movable list",
                         (it, n) -> it.update(Ranked.class, old -> new Ranked(replaced(old.items(), n))));
+        wholeRecord((document, n) -> document.at("items", "item-" + n).increment(1))
+                .change(
+                        "map",
+                        (it, n) -> it.update(Basket.class, old -> new Basket(oneMore(old.items(), "item-" + n))));
         wholeRecord((document, n) -> document.at("text").updateText(text -> text.append("word ")))
                 .change("text", (it, n) -> it.update(Written.class, old -> new Written(typed(old.text(), n))));
         wholeRecord((document, n) -> document.at("text").updateRichText(text -> text.append("word ")))
@@ -315,6 +324,12 @@ final class BuiltinCosts {
     private static List<Integer> replaced(List<Integer> elements, int n) {
         List<Integer> changed = new ArrayList<>(elements);
         changed.set(n, -n);
+        return changed;
+    }
+
+    private static Map<String, Integer> oneMore(Map<String, Integer> items, String item) {
+        Map<String, Integer> changed = new HashMap<>(items);
+        changed.put(item, items.get(item) + 1);
         return changed;
     }
 

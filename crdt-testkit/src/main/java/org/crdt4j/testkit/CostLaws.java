@@ -25,7 +25,7 @@ import org.crdt4j.testkit.CostRun.Way;
  * Checks that an operation costs what it changes, and not the size of the object.
  *
  * <p>Each change is made to an object of 500 elements and to one of 8,000: plain, in a transaction, with a listener, with undo, after a
- * snapshot or an iterator, with a digest, at a receiver, and in {@code deltasSince} for a peer that lacks only this change. A type with dots
+ * snapshot or an iterator, with a digest, at a receiver, and in {@code deltasSince} for a peer that is slightly behind. A type with dots
  * is also checked as a large child of a {@code mapOf}, and as a small child among 500 and 4,000 keys.
  *
  * <p>The law compares allocated bytes and the bytes of messages, so it needs no clock and no idle machine. The large object may take one

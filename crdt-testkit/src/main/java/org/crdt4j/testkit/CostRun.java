@@ -33,7 +33,8 @@ final class CostRun<T> implements AutoCloseable {
         RECEIVER("at the receiver"),
         RECEIVER_OF_TRANSACTION("at the receiver of a transaction"),
         RECEIVER_WITH_LISTENER("at a receiver with a listener"),
-        DELTAS_SINCE("in deltasSince");
+        DELTAS_SINCE("in deltasSince"),
+        DELTAS_SINCE_SEVERAL("in deltasSince with another change");
 
         private final String words;
 
@@ -136,8 +137,11 @@ final class CostRun<T> implements AutoCloseable {
                 List<byte[]> pushes = pushesOf(plain);
                 yield listening(peer, () -> deliver(pushes)).sending(pushes);
             }
-            case DELTAS_SINCE -> {
+            case DELTAS_SINCE, DELTAS_SINCE_SEVERAL -> {
                 catchUp();
+                if (way == Way.DELTAS_SINCE_SEVERAL) {
+                    writer.counter("other").increment();
+                }
                 List<byte[]> answer = new ArrayList<>();
                 yield Cost.of(() -> {
                             plain.run();
