@@ -26,17 +26,17 @@
   </developers>
 
   <modules>
-    <module>crdt4j-bom</module>
+    <module>tools/crdt4j-bom</module>
     <module>crdt-core</module>
-    <module>format.xml</module>
-    <module>crdt-testkit</module>
+    <module>checks/format</module>
+    <module>tools/crdt-testkit</module>
     <module>crdt-net</module>
-    <module>crdt-yjs</module>
-    <module>crdt4j-spring-boot-starter</module>
-    <module>crdt-kafka</module>
-    <module>crdt-inspector</module>
+    <module>integrations/crdt-yjs</module>
+    <module>integrations/crdt4j-spring-boot-starter</module>
+    <module>integrations/crdt-kafka</module>
+    <module>tools/crdt-inspector</module>
     <module>examples</module>
-    <module>released</module>
+    <module>checks/released</module>
     <module>benchmarks</module>
   </modules>
 
@@ -265,7 +265,7 @@
         <directory>${project.basedir}/src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
         <includes>
           <include>LICENSE</include>
         </includes>
@@ -629,7 +629,7 @@
       -->
       <id>thorough</id>
       <modules>
-        <module>stress</module>
+        <module>checks/stress</module>
       </modules>
       <properties>
         <crdt4j.scale>20</crdt4j.scale>

@@ -67,8 +67,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../crdt-testkit/src/main/java</source>
-                <source>${project.basedir}/src/house/java</source>
+                <source>${project.basedir}/../tools/crdt-testkit/src/main/java</source>
+                <source>${project.basedir}/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

@@ -79,7 +79,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../crdt-core/src/house/java</source>
+                <source>${project.basedir}/../crdt-core/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

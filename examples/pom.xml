@@ -116,7 +116,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../crdt-inspector/src/browser/java</source>
+                <source>${project.basedir}/../tools/crdt-inspector/src/browser/java</source>
               </sources>
             </configuration>
           </execution>

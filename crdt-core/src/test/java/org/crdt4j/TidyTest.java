@@ -21,12 +21,15 @@ final class TidyTest {
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b");
     private static final Pattern SLEEP = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\." + "sleep\\(");
     private static final Path MAIN = Path.of("src", "main", "java");
+    private static final Path TEST = Path.of("src", "test");
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
     @Test
     void sources_areTidy() throws IOException {
         List<Path> sources = sources();
-        assertTrue(sources.size() > 10, () -> "found only " + sources.size() + " sources in " + REPOSITORY);
+        for (String folder : List.of("crdt-core", "integrations", "tools", "checks")) {
+            assertTrue(sources.stream().anyMatch(source -> source.startsWith(REPOSITORY.resolve(folder))), folder);
+        }
         List<String> complaints = new ArrayList<>();
         for (Path source : sources) {
             for (String complaint : complaints(Files.readAllLines(source), isTest(source))) {
@@ -39,7 +42,7 @@ final class TidyTest {
     @Test
     void packages_haveDocumentation() {
         List<Path> undocumented = sources().stream()
-                .filter(source -> REPOSITORY.relativize(source).subpath(1, 4).equals(MAIN))
+                .filter(source -> inModule(source).startsWith(MAIN))
                 .filter(source -> !source.endsWith("module-info.java"))
                 .map(Path::getParent)
                 .distinct()
@@ -75,12 +78,25 @@ final class TidyTest {
     }
 
     private static boolean isTest(Path source) {
-        return REPOSITORY.relativize(source).getName(2).toString().equals("test");
+        return inModule(source).startsWith(TEST);
+    }
+
+    private static Path inModule(Path source) {
+        Path module = source;
+        while (!isModule(module)) {
+            module = module.getParent();
+        }
+        return module.relativize(source);
+    }
+
+    private static boolean isModule(Path directory) {
+        return Files.isRegularFile(directory.resolve("pom.xml"));
     }
 
     private static List<Path> sources() {
-        try (Stream<Path> modules = Files.list(REPOSITORY)) {
-            return modules.map(module -> module.resolve("src"))
+        try (Stream<Path> modules = Files.walk(REPOSITORY, 2)) {
+            return modules.filter(TidyTest::isModule)
+                    .map(module -> module.resolve("src"))
                     .filter(Files::isDirectory)
                     .flatMap(TidyTest::javaFiles)
                     .sorted()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Loads a released version of the library, next to the current one in the same process. */
 public final class ReleasedClasses extends URLClassLoader {
 
-    private static final Path RELEASES = Path.of("released");
+    private static final Path RELEASES = Path.of("checks", "released");
 
     private final Class<?> shared;
 

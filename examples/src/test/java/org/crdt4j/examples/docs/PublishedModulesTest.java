@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class PublishedModulesTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
-    private static final String BOM = "crdt4j-bom";
+    private static final String BOM = "tools/crdt4j-bom";
     private static final List<String> PLUGINS =
             List.of("flatten-maven-plugin", "maven-source-plugin", "maven-javadoc-plugin");
 
@@ -57,8 +57,7 @@ final class PublishedModulesTest {
     }
 
     private static String pom(String module) throws IOException {
-        Path path = REPOSITORY.resolve(module);
-        return Files.readString(Files.isDirectory(path) ? path.resolve("pom.xml") : path);
+        return Files.readString(REPOSITORY.resolve(module).resolve("pom.xml"));
     }
 
     private static List<String> all(String pattern, String text) {

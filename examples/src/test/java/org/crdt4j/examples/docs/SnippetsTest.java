@@ -18,14 +18,14 @@ final class SnippetsTest {
 
     private static final List<Path> SOURCES = List.of(
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
-            Path.of("../crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"));
+            Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
     /* The Javadoc of packages that contains code. */
     private static final List<String> JAVADOC = List.of(
             "crdt-core/src/main/java/org/crdt4j/replica/package-info.java",
             "crdt-net/src/main/java/org/crdt4j/net/node/package-info.java",
-            "crdt-testkit/src/main/java/org/crdt4j/testkit/package-info.java");
+            "tools/crdt-testkit/src/main/java/org/crdt4j/testkit/package-info.java");
 
     /* Outlines of interfaces that cannot be compiled as shown. */
     private static final Set<String> SKETCHES = Set.of(

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A module with classes that the profile {@code release} publishes. */
+record PublishedModule(String name, Path sources) {
+    private static final Path PROJECT = Path.of("..", "..");
+
+    /** Reads them from the POMs, so that a new module cannot be left out. */
+    static List<PublishedModule> all() throws IOException {
+        String project = Files.readString(PROJECT.resolve("pom.xml"));
+        List<String> unpublished = find("<excludeArtifact>(.+?)<", project);
+        List<PublishedModule> modules = new ArrayList<>();
+        for (String directory : find("<module>(.+?)<", project)) {
+            Path home = PROJECT.resolve(directory);
+            Path sources = home.resolve("src/main/java");
+            if (Files.isDirectory(sources)) {
+                String name = find("(?s)</parent>.*?<artifactId>(.+?)<", Files.readString(home.resolve("pom.xml")))
+                        .get(0);
+                if (!unpublished.contains(name)) {
+                    modules.add(new PublishedModule(name, sources));
+                }
+            }
+        }
+        return modules;
+    }
+
+    private static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    /** Returns today's API, see {@link ApiJar}. */
+    byte[] api() throws IOException, URISyntaxException {
+        return ApiJar.of(classes(), exportedPackages());
+    }
+
+    /** A module without a descriptor exports everything. */
+    private List<String> exportedPackages() throws IOException {
+        for (Path directory : List.of(sources, sources.resolveSibling("module"))) {
+            Path descriptor = directory.resolve("module-info.java");
+            if (Files.exists(descriptor)) {
+                return find("(?m)^\\s*exports ([\\w.]+);", Files.readString(descriptor));
+            }
+        }
+        return types().stream()
+                .map(type -> type.getParent().toString().replace(File.separatorChar, '.'))
+                .distinct()
+                .toList();
+    }
+
+    private List<Path> types() throws IOException {
+        try (Stream<Path> files = Files.walk(sources)) {
+            return files.filter(file -> file.getFileName().toString().matches("\\w+\\.java"))
+                    .map(sources::relativize)
+                    .toList();
+        }
+    }
+
+    /** Returns the jar or the directory from which this test has the module's classes. */
+    private Path classes() throws IOException, URISyntaxException {
+        Path type = types().get(0);
+        URL file = getClass()
+                .getResource(
+                        "/" + type.toString().replace(File.separatorChar, '/').replace(".java", ".class"));
+        if (file == null) {
+            throw new AssertionError(name + " is published, so make it a dependency in checks/released/pom.xml");
+        }
+        if (file.openConnection() instanceof JarURLConnection jar) {
+            return Path.of(jar.getJarFileURL().toURI());
+        }
+        Path root = Path.of(file.toURI());
+        for (int level = 0; level < type.getNameCount(); level++) {
+            root = root.getParent();
+        }
+        return root;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

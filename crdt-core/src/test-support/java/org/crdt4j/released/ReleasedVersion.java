@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * A released version of the library beside today's, in one process. Programs of the tests run on its classes, as they would after an
+ * upgrade: they may call only what was released, and are talked to through an interface that has types of the JDK alone.
+ *
+ * <pre>{@code
+ * AnyReplica old = ReleasedVersion.V0_2_0.start(AnyReplica.class, ReplicaProgram.class);
+ * AnyReplica today = new ReplicaProgram();
+ * }</pre>
+ */
+public enum ReleasedVersion {
+    V0_1_0,
+    V0_2_0;
+
+    /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
+    private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();
+
+    /**
+     * Makes an object of a program that runs on the released classes.
+     *
+     * @param face what both versions see of it
+     * @param program a public class with a public constructor without parameters
+     */
+    public <T> T start(Class<T> face, Class<? extends T> program) {
+        Loader loader = LOADERS.computeIfAbsent(List.of(this, face), key -> new Loader(face, classPath(program)));
+        try {
+            return face.cast(
+                    loader.loadClass(program.getName()).getConstructor().newInstance());
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException(program.getName() + " does not run on " + this, failure);
+        }
+    }
+
+    /** {@return whether this is the given version or a later one} */
+    public boolean isAtLeast(ReleasedVersion other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** {@return the number, such as 0.2.0} */
+    @Override
+    public String toString() {
+        return name().substring(1).replace('_', '.');
+    }
+
+    private URL[] classPath(Class<?> program) {
+        try (Stream<Path> jars = Files.list(releases().resolve(toString()))) {
+            List<URL> classes = new ArrayList<>();
+            for (Path jar : jars.sorted().toList()) {
+                classes.add(jar.toUri().toURL());
+            }
+            classes.add(program.getProtectionDomain().getCodeSource().getLocation());
+            return classes.toArray(URL[]::new);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /* Tests run in the directory of their module, which is one or two levels below the root. */
+    private static Path releases() {
+        Path releases = Path.of("..", "checks", "released");
+        return Files.isDirectory(releases) ? releases : Path.of("..").resolve(releases);
+    }
+
+    /** Never falls back to today's classes, except for the interface. */
+    private static final class Loader extends URLClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        private final Class<?> face;
+
+        Loader(Class<?> face, URL[] classes) {
+            super(classes, ReleasedVersion.class.getClassLoader());
+            this.face = face;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith("org.crdt4j.") || name.equals(face.getName())) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                return loaded == null ? findClass(name) : loaded;
+            }
+        }
+    }
+}
