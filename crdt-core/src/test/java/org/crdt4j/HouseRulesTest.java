@@ -128,7 +128,7 @@ final class HouseRulesTest {
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.ReplicaLock")
             .and()
-            .haveNameNotMatching(".*\\.replica\\.(ListenerCalls|CallbackQueue|ListenerQueue|SinkQueue).*")
+            .haveNameNotMatching(".*\\.replica\\.(ListenerCalls|Callbacks|CallbackQueue|ListenerQueue|SinkQueue).*")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".replica.Waiters")
             .and()

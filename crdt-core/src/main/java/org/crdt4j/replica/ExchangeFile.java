@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -74,7 +75,7 @@ final class ExchangeFile {
     }
 
     /** Verifies the whole file, then passes its messages to a replica. Returns the refusals of single objects. */
-    static List<Refusal> read(Path file, ReplicaExchange replica) {
+    static List<Refusal> read(Path file, Function<List<byte[]>, List<Reaction>> receiver) {
         List<Refusal> refusals = new ArrayList<>();
         List<byte[]> batch = new ArrayList<>();
         int[] bytes = new int[1];
@@ -84,21 +85,22 @@ final class ExchangeFile {
                 batch.add(message);
                 bytes[0] += message.length;
                 if (bytes[0] >= BATCH_BYTES) {
-                    take(batch, replica, refusals);
+                    take(batch, receiver, refusals);
                     bytes[0] = 0;
                 }
             });
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e, e);
         }
-        take(batch, replica, refusals);
+        take(batch, receiver, refusals);
         return List.copyOf(refusals);
     }
 
     /* a replica stops before a message that it refuses, and throws if that is the first one */
-    private static void take(List<byte[]> batch, ReplicaExchange replica, List<Refusal> refusals) {
+    private static void take(
+            List<byte[]> batch, Function<List<byte[]>, List<Reaction>> receiver, List<Refusal> refusals) {
         while (!batch.isEmpty()) {
-            List<Reaction> reactions = replica.receiveAll(List.copyOf(batch));
+            List<Reaction> reactions = receiver.apply(List.copyOf(batch));
             reactions.forEach(reaction -> refusals.addAll(reaction.refusals()));
             batch.subList(0, reactions.size()).clear();
         }

@@ -152,10 +152,10 @@ final class LateWrites {
         List<Integer> writes = new ArrayList<>();
         updates.update(
                 lookup.begin(),
-                transaction -> transaction
-                        .object(entry.name(), entry.type())
-                        .update(crdt ->
-                                writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, this::isMine))));
+                draft -> draft.update(
+                        entry.name(),
+                        entry.type(),
+                        crdt -> writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, this::isMine))));
         return writes.get(0);
     }
 }

@@ -29,7 +29,7 @@ final class Listeners {
 
     private final ReplicaState state;
     private final Object lock;
-    private final ListenerCalls calls;
+    private final Callbacks calls;
     private final Backlog backlog;
     private final CallbackQueue callbacks;
     private final Map<String, Audience> byName = new HashMap<>();
@@ -43,7 +43,7 @@ final class Listeners {
     /* the listeners of a name, which may not have an object yet, and the type that they expect */
     private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
 
-    Listeners(ReplicaState state, Object lock, ListenerCalls calls) {
+    Listeners(ReplicaState state, Object lock, Callbacks calls) {
         this.state = state;
         this.lock = lock;
         this.calls = calls;

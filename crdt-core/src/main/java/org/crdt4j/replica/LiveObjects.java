@@ -27,7 +27,7 @@ final class LiveObjects implements ObjectAccess {
     private final RightsRequests rights;
     private final LateWrites lateWrites;
     private final Journal journal;
-    private @Nullable Transaction transaction;
+    private @Nullable Draft transaction;
 
     LiveObjects(
             ReplicaState state,
@@ -90,8 +90,7 @@ final class LiveObjects implements ObjectAccess {
     @Override
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateChecked(
             ReplicatedObject<T, D, C> object, Consumer<? super T> mutators) {
-        Admission admission = admission(object.name());
-        update(object, crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt)));
+        update(object, lookup.checking(admission(object.name()), mutators));
     }
 
     @Override
@@ -132,10 +131,10 @@ final class LiveObjects implements ObjectAccess {
     void update(Consumer<? super Transaction> changes, Consumer<String> names) {
         Objects.requireNonNull(changes, "changes");
         replicaLock.changing(() -> {
-            Transaction made = lookup.begin(names);
+            Draft made = lookup.begin();
             transaction = made;
             try {
-                updates.update(made, changes);
+                updates.update(made, draft -> changes.accept(new Transaction(draft, replicaLock.lock, lookup, names)));
             } finally {
                 transaction = null;
                 if (made.hasNewTypes()) {

@@ -14,12 +14,10 @@ import org.crdt4j.replica.protocol.UnreadableObjects;
 final class ObjectLookup {
 
     private final ReplicaState state;
-    private final Object lock;
     private final UnreadableObjects unreadable;
 
-    ObjectLookup(ReplicaState state, Object lock, UnreadableObjects unreadable) {
+    ObjectLookup(ReplicaState state, UnreadableObjects unreadable) {
         this.state = state;
-        this.lock = lock;
         this.unreadable = unreadable;
     }
 
@@ -49,13 +47,13 @@ final class ObjectLookup {
         return new Admission(state.codec().plain(), state.settings().clock(), state.id(), object);
     }
 
-    /** Begins a transaction of the library itself. */
-    Transaction begin() {
-        return begin(name -> {});
+    /** Returns mutators of the application whose values are checked before they are put into an object. */
+    <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
+        return crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt));
     }
 
-    /** Begins a transaction that passes on the name of each object that it uses. */
-    Transaction begin(Consumer<String> names) {
-        return new Transaction(state, lock, this, names);
+    /** Begins a transaction. */
+    Draft begin() {
+        return new Draft(state, this);
     }
 }

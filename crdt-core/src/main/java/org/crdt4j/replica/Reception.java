@@ -83,7 +83,7 @@ final class Reception {
 
     private Reaction receiveNow(Incoming message) {
         Response response = apply(message);
-        retirement.succession().takeOrPassIdentities();
+        retirement.handover().takeOrPassIdentities();
         rights.answerRequests();
         listeners.flush();
         waiters.wake();

@@ -42,6 +42,7 @@ final class Reconciliation implements Comparison {
     private final Updates updates;
     private final Function<String, CrdtType<?, ?, ?>> types;
     private final ObjectLookup lookup;
+    private final Explanations explanations;
     private final Sinks<Divergence> alarmed;
     private Fingerprint lastMine = Fingerprint.ZERO;
     private Fingerprint lastTheirs = Fingerprint.ZERO;
@@ -53,12 +54,14 @@ final class Reconciliation implements Comparison {
             Updates updates,
             Function<String, CrdtType<?, ?, ?>> types,
             ObjectLookup lookup,
-            ListenerCalls calls) {
+            Explanations explanations,
+            Callbacks calls) {
         this.state = state;
         this.replies = replies;
         this.updates = updates;
         this.types = types;
         this.lookup = lookup;
+        this.explanations = explanations;
         this.alarmed = new Sinks<>(calls);
     }
 
@@ -126,11 +129,11 @@ final class Reconciliation implements Comparison {
         ReplicaId peer = range.answer().sender();
         List<Divergence.Difference> differences = new ArrayList<>();
         boolean[] isMine = new boolean[1];
-        updates.update(lookup.begin(), transaction -> {
-            compare(message, transaction, differences);
+        updates.update(lookup.begin(), draft -> {
+            compare(message, draft, differences);
             isMine[0] = range.round() > 1 && isToUnite(peer, differences);
             if (!isMine[0]) {
-                transaction.forget();
+                draft.forget();
             }
         });
         if (differences.isEmpty()) {
@@ -144,22 +147,22 @@ final class Reconciliation implements Comparison {
                 : new Response(false, replies.comparison(range.low(), range.high(), range.round() + 1));
     }
 
-    private void compare(Message.RangeRows message, Transaction transaction, List<Divergence.Difference> differences) {
+    private void compare(Message.RangeRows message, Draft draft, List<Divergence.Difference> differences) {
         Set<String> listed = new HashSet<>();
         for (Message.Row row : message.rows()) {
             listed.add(row.name());
-            compare(row, transaction, differences);
+            compare(row, draft, differences);
         }
         List<ObjectEntry<?, ?, ?>> unlisted = new ArrayList<>(
                 state.objects().between(message.range().low(), message.range().high()));
         for (ObjectEntry<?, ?, ?> entry : unlisted) {
             if (entry.isUsed() && !listed.contains(entry.name())) {
-                compare(entry, prepareTheirs(entry.name(), entry.type()), transaction, differences);
+                compare(entry, prepareTheirs(entry.name(), entry.type()), draft, differences);
             }
         }
     }
 
-    private void compare(Message.Row row, Transaction transaction, List<Divergence.Difference> differences) {
+    private void compare(Message.Row row, Draft draft, List<Divergence.Difference> differences) {
         try {
             ObjectEntry<?, ?, ?> mine = state.objects().find(row.name()).orElse(null);
             if (mine == null) {
@@ -167,7 +170,7 @@ final class Reconciliation implements Comparison {
             }
             byte[] content = mine.row(VersionVector.empty(), state.codec()).content();
             if (!mine.isUsed() || !Arrays.equals(content, row.content())) {
-                compare(mine, theirs(row, mine.type()), transaction, differences);
+                compare(mine, theirs(row, mine.type()), draft, differences);
             }
         } catch (CrdtException refusal) {
             state.counters().refused(refusal);
@@ -191,20 +194,20 @@ final class Reconciliation implements Comparison {
     private void compare(
             ObjectEntry<?, ?, ?> mine,
             ObjectEntry<?, ?, ?> theirs,
-            Transaction transaction,
+            Draft draft,
             List<Divergence.Difference> differences) {
         CausalContext here = visibleDots(mine);
         CausalContext there = visibleDots(theirs);
         Divergence.Difference difference =
                 new Divergence.Difference(mine.name(), side(mine, here.minus(there)), side(theirs, there.minus(here)));
-        if (transaction.unite(theirs)) {
+        if (draft.unite(theirs)) {
             differences.add(difference);
         }
     }
 
     private Divergence.Side side(ObjectEntry<?, ?, ?> entry, CausalContext alone) {
         return new Divergence.Side(
-                Explanation.of(entry, state),
+                explanations.of(entry),
                 entry.visibleFingerprint(state.settings().secret()).toString(),
                 alone);
     }

@@ -79,6 +79,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Reconciliation reconciliation;
     private final Synchronizer synchronizer;
     private final Reception reception;
+    private final Explanations explanations;
+    private final Succession succession;
+    private final ListenerCalls listenerCalls;
 
     /* each part uses only those that are created before it */
     Replica(ReplicaBuilder builder) {
@@ -89,7 +92,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         /* the state, and what guards, stores and reports it */
         JournalStorage storage = new ApplicationStorage(builder.storage);
         journal = new Journal(storage);
-        replicaLock = new ReplicaLock(name, journal, builder.listenerCalls(journal::isForced));
+        replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
         ReplicaId id = Recovery.identity(storage, builder.codec, builder.id, builder.identities);
         state = new ReplicaState(id, builder.settings());
@@ -100,7 +103,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         UnreadableObjects unreadable = new UnreadableObjects(name, state, types);
 
         /* changes of the application */
-        ObjectLookup lookup = new ObjectLookup(state, lock, unreadable);
+        ObjectLookup lookup = new ObjectLookup(state, unreadable);
         updates = new Updates(state, replicaLock, replies, journal, listeners);
         lateWrites = new LateWrites(name, state, updates, lookup);
         RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
@@ -108,9 +111,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         /* messages of peers */
         retirement = new RetirementCoordinator(state, replicaLock, waiters, updates, journal, time, builder.identities);
-        reconciliation = new Reconciliation(state, replies, updates, types::find, lookup, replicaLock.calls);
+        explanations = new Explanations(state);
+        reconciliation =
+                new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
         synchronizer = new Synchronizer(state, replies, unreadable, reconciliation);
         reception = new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters);
+
+        succession = new Succession(retirement.handover());
+        listenerCalls = new ListenerCalls(replicaLock.calls);
 
         ReplicaId before = new Recovery(state, synchronizer, unreadable).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
@@ -404,13 +412,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the means to pass the identity of a replica without storage to another one when it ends} */
     public Succession succession() {
-        return retirement.succession();
+        return succession;
     }
 
     /** {@return the current statistics of this replica} */
     public ReplicaStats stats() {
         synchronized (lock) {
-            return ReplicaStats.of(state, replicaLock.calls.failures.get(), waiters.count(), journal.hasFailed());
+            return ReplicaStats.of(state, replicaLock.calls.failures(), waiters.count(), journal.hasFailed());
         }
     }
 
@@ -425,7 +433,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the threads that call the listeners, and whether they keep up} */
     public ListenerCalls listenerCalls() {
-        return replicaLock.calls;
+        return listenerCalls;
     }
 
     /**
@@ -458,8 +466,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
-        return replicaLock.reading(() ->
-                state.objects().find(name).filter(ObjectEntry::isUsed).map(entry -> Explanation.of(entry, state)));
+        return replicaLock.reading(
+                () -> state.objects().find(name).filter(ObjectEntry::isUsed).map(explanations::of));
     }
 
     /** Closes the storage. Handles can still be read. Closing twice has no effect. */

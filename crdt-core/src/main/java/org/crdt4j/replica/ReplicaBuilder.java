@@ -205,8 +205,8 @@ public final class ReplicaBuilder {
         return new ReplicaSettings(codec, clock, ticker, rules, batchLimits, clusterSecret);
     }
 
-    ListenerCalls listenerCalls(BooleanSupplier isDurable) {
-        return new ListenerCalls(isDurable, ticker, ForkJoinPool.commonPool(), listenerExecutor);
+    Callbacks callbacks(BooleanSupplier isDurable) {
+        return new Callbacks(isDurable, ticker, ForkJoinPool.commonPool(), listenerExecutor);
     }
 
     ReplicaBuilder batchLimits(BatchLimits newLimits) {

@@ -120,7 +120,7 @@ public sealed interface ReplicaExchange permits Replica {
      * @throws UncheckedIOException if it cannot be read
      */
     default List<Refusal> importFrom(Path file) {
-        return ExchangeFile.read(file, this);
+        return ExchangeFile.read(file, this::receiveAll);
     }
 
     /**

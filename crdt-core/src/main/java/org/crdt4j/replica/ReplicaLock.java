@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaLock {
 
     final Object lock = new Object();
-    final ListenerCalls calls;
+    final Callbacks calls;
     private final String name;
     private final Journal journal;
     private final Lock closing = new ReentrantLock();
@@ -26,7 +26,7 @@ final class ReplicaLock {
     private boolean busy;
     private boolean closed;
 
-    ReplicaLock(String name, Journal journal, ListenerCalls calls) {
+    ReplicaLock(String name, Journal journal, Callbacks calls) {
         this.name = name;
         this.journal = journal;
         this.calls = calls;

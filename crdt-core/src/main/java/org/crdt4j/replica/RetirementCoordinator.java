@@ -39,7 +39,7 @@ final class RetirementCoordinator {
     private final Journal journal;
     private final InstantSource time;
     private final Supplier<ReplicaId> identities;
-    private final Succession succession;
+    private final Handover handover;
     private long pausedUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
     private boolean hasWarned;
@@ -61,12 +61,12 @@ final class RetirementCoordinator {
         this.journal = journal;
         this.time = time;
         this.identities = identities;
-        this.succession =
-                new Succession(state, replicaLock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
+        this.handover =
+                new Handover(state, replicaLock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
     }
 
-    Succession succession() {
-        return succession;
+    Handover handover() {
+        return handover;
     }
 
     /** Must be called after recovery, with the identity that the storage had, and whether that one is gone if it is not this one. */

@@ -16,10 +16,10 @@ final class Sinks<T> {
 
     private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks, BooleanSupplier isPaused) {}
 
-    private final ListenerCalls calls;
+    private final Callbacks calls;
     private final List<Sink<T>> sinks = new CopyOnWriteArrayList<>();
 
-    Sinks(ListenerCalls calls) {
+    Sinks(Callbacks calls) {
         this.calls = calls;
     }
 

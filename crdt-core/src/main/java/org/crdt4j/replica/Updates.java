@@ -352,15 +352,15 @@ final class Updates {
     }
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
-    void update(Transaction transaction, Consumer<? super Transaction> changes) {
+    void update(Draft draft, Consumer<? super Draft> changes) {
         long eventBefore = state.identity().lastEvent();
         boolean made = false;
         boolean isApplied = false;
         replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
         try {
-            changes.accept(transaction);
-            List<Part<?, ?, ?>> parts = parts(transaction, eventBefore);
+            changes.accept(draft);
+            List<Part<?, ?, ?>> parts = parts(draft, eventBefore);
             if (!parts.isEmpty()) {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push);
@@ -376,7 +376,7 @@ final class Updates {
                 state.identity().forgetEventsAfter(eventBefore);
             }
             state.visibility().publish();
-            transaction.end(isApplied);
+            draft.end(isApplied);
             listeners.changesAreLocal(false);
             replicaLock.setBusy(false);
         }
@@ -399,16 +399,16 @@ final class Updates {
         }
     }
 
-    private List<Part<?, ?, ?>> parts(Transaction transaction, long eventBefore) {
+    private List<Part<?, ?, ?>> parts(Draft draft, long eventBefore) {
         List<Part<?, ?, ?>> parts = new ArrayList<>();
-        for (Transaction.Change<?, ?, ?> change : transaction.changes()) {
+        for (Draft.Change<?, ?, ?> change : draft.changes()) {
             part(change, eventBefore).ifPresent(parts::add);
         }
         return parts;
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Optional<Part<T, D, C>> part(
-            Transaction.Change<T, D, C> change, long eventBefore) {
+            Draft.Change<T, D, C> change, long eventBefore) {
         D delta = change.delta();
         long minted = change.copy.clock().max(state.id());
         if (minted > eventBefore) {

@@ -218,7 +218,7 @@ class SuccessionTest {
         for (String nonsense : List.of("", "x y", "1=1", "1=1 2 3 4", "1=1 2 x", "1=1,2=1 3", "1=1 " + forger)) {
             byte[] content =
                     Codec.standard().plain().encode(AddWinsSet.<String>type().format(), forged.add(nonsense));
-            Message.Row row = Message.Row.ofDelta(Succession.OBJECT, AddWinsSet.type(), content);
+            Message.Row row = Message.Row.ofDelta(Handover.OBJECT, AddWinsSet.type(), content);
             event++;
             keeper.receive(Talk.encode(new Message.Push(forger, event, event, event - 1, row)));
         }

@@ -8,7 +8,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
-import org.crdt4j.replica.objects.ObjectContext;
 import org.jspecify.annotations.Nullable;
 
 /** The messages between replicas. They work over any transport: each can be lost, duplicated, delayed or reordered. */
@@ -67,7 +66,7 @@ public sealed interface Message {
      * @param content the encoded content
      * @param summary a summary of the live dots that are not in the content, if there are too many to list
      * @param floor further events that are reflected on the object, although neither the clock nor the header covers them, see
-     * {@link ObjectContext}; empty if the receiver knows it
+     * {@code ObjectContext}; empty if the receiver knows it
      */
     @SuppressWarnings("ArrayRecordComponent") // rows are never compared
     record Row(
@@ -306,7 +305,7 @@ public sealed interface Message {
      * @param low the first name
      * @param high the name after the last, empty for the end
      * @param header the sender's version when the scan began
-     * @param round 0 for a scan; otherwise diverged replicas compare their objects by content, see {@link Reconciliation}
+     * @param round 0 for a scan; otherwise diverged replicas compare their objects by content, see {@code Reconciliation}
      */
     record Range(AnswerId answer, String low, String high, VersionVector header, int round) {
 

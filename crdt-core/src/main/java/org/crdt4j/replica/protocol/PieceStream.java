@@ -4,7 +4,6 @@ package org.crdt4j.replica.protocol;
 import java.util.Iterator;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.ObjectContext;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ public final class PieceStream implements Iterator<Message.Piece> {
      * @param entry the object
      * @param whole identifies the row
      * @param header the sender's version
-     * @param floor the floor of the object, see {@link ObjectContext}
+     * @param floor the floor of the object, see {@code ObjectContext}
      * @param rows the pieces
      * @param place the row's place in an answer
      */
