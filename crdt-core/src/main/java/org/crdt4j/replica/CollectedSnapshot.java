@@ -16,16 +16,12 @@ final class CollectedSnapshot implements SnapshotWriter {
         this.storage = storage;
     }
 
-    /** Refuses a part that would exceed the maximum size of an array. */
-    void checkRoom(byte[] part) {
+    @Override
+    public void add(byte[] part) {
         if ((long) parts.size() + part.length > MOST_BYTES) {
             throw new LimitExceededException("a snapshot of more than " + MOST_BYTES
                     + " bytes, which this storage takes only whole: let it take parts (Storage.beginSnapshot)");
         }
-    }
-
-    @Override
-    public void add(byte[] part) {
         parts.writeBytes(part);
     }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +74,23 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
         this(grew, replies, false);
     }
 
+    /** Creates a reaction that also has an {@link #outcome}, the versions that were {@link #seen}, and {@link #refusals}. */
+    public Reaction(
+            boolean grew,
+            Iterator<byte[]> replies,
+            boolean lacks,
+            boolean waits,
+            Optional<Seen> seen,
+            List<Refusal> refusals) {
+        this(
+                grew,
+                new Replies(replies, List.copyOf(refusals), seen.orElse(null), waits),
+                lacks,
+                seen.isEmpty()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(seen.get().unseen()));
+    }
+
     /**
      * Returns the refused parts of a message whose other parts were accepted. They arrive again with a later answer. If a whole message is
      * refused, an exception is thrown instead.
@@ -107,19 +123,6 @@ public record Reaction(boolean grew, Iterator<byte[]> replies, boolean lacks, Op
      */
     public Optional<Seen> seen() {
         return replies instanceof Replies replying ? Optional.ofNullable(replying.seen) : Optional.empty();
-    }
-
-    /** Creates the reaction to a message, with its refused parts. */
-    static Reaction of(Response response, List<Refusal> refusals) {
-        VersionVector here = response.here();
-        VersionVector sender = response.sender();
-        Seen seen = here == null || sender == null ? null : new Seen(here, sender);
-        boolean isPlain = seen == null && refusals.isEmpty() && !response.waits();
-        return new Reaction(
-                response.grew(),
-                isPlain ? response.replies() : new Replies(response.replies(), refusals, seen, response.waits()),
-                response.lacks(),
-                seen == null ? OptionalLong.empty() : OptionalLong.of(seen.unseen()));
     }
 
     /* a record that is part of the API cannot get another component */

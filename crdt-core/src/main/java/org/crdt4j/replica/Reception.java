@@ -8,10 +8,9 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.ReplicaCounters;
 import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.protocol.Reactions;
 import org.crdt4j.replica.protocol.Replies;
-import org.crdt4j.replica.protocol.Response;
 import org.crdt4j.replica.protocol.Synchronizer;
 
 /** Receives the messages of peers and stores their results. Guarded by the replica's lock. */
@@ -72,40 +71,31 @@ final class Reception {
         return reactions;
     }
 
-    private List<Refusal> refusals() {
-        List<ReplicaCounters.RefusedPart> parts = state.counters().takeRefusedParts();
-        return parts.isEmpty()
-                ? List.of()
-                : parts.stream()
-                        .map(part -> new Refusal(part.object(), part.reason()))
-                        .toList();
-    }
-
     private Reaction receiveNow(Incoming message) {
-        Response response = apply(message);
+        Reaction reaction = apply(message);
         retirement.handover().takeOrPassIdentities();
         rights.answerRequests();
         listeners.flush();
         waiters.wake();
         journal.advanceIfDue(state, false);
-        return Reaction.of(response, refusals());
+        return Reactions.refusing(reaction, state.counters().takeRefusedParts());
     }
 
-    private Response apply(Incoming incoming) {
+    private Reaction apply(Incoming incoming) {
         Message message = incoming.message(state);
         Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            Response response = applyUnderAnyIdentity(message, store);
+            Reaction reaction = applyUnderAnyIdentity(message, store);
             retirement.renewIfRetired();
-            return response;
+            return reaction;
         } finally {
             state.visibility().publish();
         }
     }
 
-    private Response applyUnderAnyIdentity(Message message, Consumer<Message> store) {
+    private Reaction applyUnderAnyIdentity(Message message, Consumer<Message> store) {
         try {
             return synchronizer.receive(message, store);
         } catch (DuplicateReplicaException duplicate) { // nothing was changed

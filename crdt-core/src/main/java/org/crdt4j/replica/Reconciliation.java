@@ -23,8 +23,8 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ObjectEntry;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.crdt4j.replica.protocol.Comparison;
+import org.crdt4j.replica.protocol.Reactions;
 import org.crdt4j.replica.protocol.Replies;
-import org.crdt4j.replica.protocol.Response;
 
 /** Compares objects with those of a diverged peer, raises the alarm, and merges both sides. Guarded by the replica's lock. */
 final class Reconciliation implements Comparison {
@@ -109,22 +109,22 @@ final class Reconciliation implements Comparison {
 
     /** Handles the peer's fingerprint of a range of names. */
     @Override
-    public Response receive(Message.RangeDigest digest) {
+    public Reaction receive(Message.RangeDigest digest) {
         Message.Range range = digest.range();
         boolean differs = isStillTheSame(range.header())
                 && !state.objects()
                         .fingerprints()
                         .ofContent(range.low(), range.high())
                         .equals(digest.fingerprint());
-        return differs ? Response.replying(List.of(replies.rangePull(range))) : Response.NOTHING;
+        return differs ? Reactions.replying(List.of(replies.rangePull(range))) : Reactions.NOTHING;
     }
 
     /** Handles the peer's objects in a range of names. */
     @Override
-    public Response receive(Message.RangeRows message) {
+    public Reaction receive(Message.RangeRows message) {
         Message.Range range = message.range();
         if (!isStillTheSame(message.seen())) {
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         ReplicaId peer = range.answer().sender();
         List<Divergence.Difference> differences = new ArrayList<>();
@@ -137,14 +137,14 @@ final class Reconciliation implements Comparison {
             }
         });
         if (differences.isEmpty()) {
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         if (range.round() < LAST_ROUND) {
             alarmed.tell(new Divergence(peer, message.seen(), differences));
         }
         return isMine[0] || range.round() == LAST_ROUND
-                ? Response.NOTHING
-                : new Response(false, replies.comparison(range.low(), range.high(), range.round() + 1));
+                ? Reactions.NOTHING
+                : new Reaction(false, replies.comparison(range.low(), range.high(), range.round() + 1));
     }
 
     private void compare(Message.RangeRows message, Draft draft, List<Divergence.Difference> differences) {

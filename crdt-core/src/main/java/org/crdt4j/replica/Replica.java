@@ -23,7 +23,6 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.journal.Journal;
-import org.crdt4j.replica.journal.JournalStorage;
 import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.objects.KnownTypes;
 import org.crdt4j.replica.objects.Metric;
@@ -90,7 +89,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         retentionMillis = builder.retention.toMillis();
 
         /* the state, and what guards, stores and reports it */
-        JournalStorage storage = new ApplicationStorage(builder.storage);
+        Storage storage = builder.storage;
         journal = new Journal(storage);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
@@ -453,7 +452,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<CatchUp> catchUp() {
         synchronized (lock) {
-            return synchronizer.catchUp().map(progress -> new CatchUp(progress.received(), progress.expected()));
+            return synchronizer.catchUp();
         }
     }
 

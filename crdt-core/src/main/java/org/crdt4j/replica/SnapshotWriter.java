@@ -10,7 +10,7 @@ public interface SnapshotWriter extends AutoCloseable {
     /**
      * Adds the next part.
      *
-     * @param part the bytes
+     * @throws org.crdt4j.error.LimitExceededException if there is no room for it. The snapshot is then discarded, and the records remain
      */
     void add(byte[] part);
 

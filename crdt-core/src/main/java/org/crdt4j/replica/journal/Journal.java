@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.SnapshotWriter;
+import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.objects.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +19,14 @@ public final class Journal {
 
     private static final long MIN_RECORD_BYTES = 1 << 20;
 
-    private final JournalStorage storage;
+    private final Storage storage;
+    private final boolean keepsNothing;
     private final FieldOrders fieldOrders = new FieldOrders();
     private long recordBytes;
     private long snapshotBytes;
     private volatile @Nullable Checkpoint checkpoint;
-    private volatile JournalStorage.@Nullable Snapshot writer;
-    private volatile JournalStorage.@Nullable Snapshot completed;
+    private volatile @Nullable SnapshotWriter writer;
+    private volatile @Nullable SnapshotWriter completed;
 
     /* whether the records must be replaced, since they belong to another identity */
     private boolean isNeeded;
@@ -35,13 +38,14 @@ public final class Journal {
     private volatile @Nullable Throwable reason;
     private @Nullable RuntimeException unreported;
 
-    public Journal(JournalStorage storage) {
+    public Journal(Storage storage) {
         this.storage = storage;
+        this.keepsNothing = storage == Storage.none();
     }
 
     /** Whether there is no storage, so that the replica cannot be reopened. */
     public boolean keepsNothing() {
-        return storage.keepsNothing();
+        return keepsNothing;
     }
 
     public boolean hasFailed() {
@@ -62,7 +66,7 @@ public final class Journal {
     }
 
     public void append(Supplier<byte[]> record) {
-        if (storage.keepsNothing()) {
+        if (keepsNothing) {
             return;
         }
         guarded(() -> {
@@ -130,7 +134,7 @@ public final class Journal {
      * lacks a value, the records stay and the next attempt is delayed.
      */
     public boolean advance(ReplicaState state) {
-        if (storage.keepsNothing()) {
+        if (keepsNothing) {
             return true;
         }
         Checkpoint current = checkpoint == null ? begin(state) : checkpoint;
@@ -155,7 +159,7 @@ public final class Journal {
         if (awaited == null) {
             return;
         }
-        JournalStorage.Snapshot begun = writer; // briefly null while the first portion is written
+        SnapshotWriter begun = writer; // briefly null while the first portion is written
         if (!mayDefer) {
             awaited.make();
         } else if (begun != null && awaited.pass()) {
@@ -193,14 +197,14 @@ public final class Journal {
 
     /* a storage cannot start a snapshot while the previous one is being written to disk */
     private boolean isStorageReady(boolean mayDefer) {
-        JournalStorage.Snapshot begun = writer;
-        JournalStorage.Snapshot last = completed;
+        SnapshotWriter begun = writer;
+        SnapshotWriter last = completed;
         return begun != null ? !mayDefer || begun.isReady() : last == null || last.isReady();
     }
 
     /** Returns when the last completed snapshot is durable. */
     public void settle() {
-        JournalStorage.Snapshot last = completed;
+        SnapshotWriter last = completed;
         if (last != null) {
             guarded(last::settle);
         }
@@ -252,10 +256,9 @@ public final class Journal {
         if (writer == null) {
             guarded(() -> writer = storage.beginSnapshot());
         }
-        JournalStorage.Snapshot begun = Objects.requireNonNull(writer);
+        SnapshotWriter begun = Objects.requireNonNull(writer);
         for (byte[] part : portion) {
-            checkRoom(begun, part);
-            guarded(() -> begun.add(part));
+            add(begun, part);
         }
         if (made.isComplete()) {
             guarded(() -> complete(made, begun));
@@ -263,7 +266,7 @@ public final class Journal {
         return made.isComplete();
     }
 
-    private void complete(Checkpoint made, JournalStorage.Snapshot snapshot) {
+    private void complete(Checkpoint made, SnapshotWriter snapshot) {
         snapshot.complete();
         if (isNeeded) {
             snapshot.settle();
@@ -275,12 +278,16 @@ public final class Journal {
         recordBytes = 0;
     }
 
-    private void checkRoom(JournalStorage.Snapshot snapshot, byte[] portion) {
+    /* a snapshot for which there is no room is no failure of the storage: the records are still there */
+    private void add(SnapshotWriter snapshot, byte[] part) {
         try {
-            snapshot.checkRoom(portion);
+            snapshot.add(part);
         } catch (LimitExceededException refusal) {
             giveUp();
             throw refusal;
+        } catch (Throwable thrown) {
+            fail(thrown);
+            throw thrown;
         }
     }
 
@@ -289,7 +296,7 @@ public final class Journal {
         if (areRecordsObsolete) {
             throw new IllegalStateException("a snapshot is needed, but some stored values cannot be encoded");
         }
-        try (JournalStorage.Snapshot transcript = storage.beginSnapshot()) {
+        try (SnapshotWriter transcript = storage.beginSnapshot()) {
             long length = new StoredStateCopy(state, transcript).write(storage);
             transcript.complete();
             snapshotBytes = length;
@@ -300,7 +307,7 @@ public final class Journal {
     private void giveUp() {
         snapshotBytes = Math.max(snapshotBytes, recordBytes);
         checkpoint = null;
-        JournalStorage.Snapshot begun = writer;
+        SnapshotWriter begun = writer;
         if (begun != null) {
             writer = null;
             begun.close();
@@ -317,17 +324,16 @@ public final class Journal {
     }
 
     private void guarded(Runnable keeping) {
-        boolean kept = false;
         try {
             keeping.run();
-            kept = true;
-        } catch (RuntimeException | Error thrown) {
-            reason = thrown;
+        } catch (Throwable thrown) { // other JVM languages also throw undeclared checked exceptions
+            fail(thrown);
             throw thrown;
-        } finally {
-            if (!kept) {
-                failed = true;
-            }
         }
+    }
+
+    private void fail(Throwable thrown) {
+        reason = thrown;
+        failed = true;
     }
 }

@@ -17,6 +17,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
@@ -120,7 +121,7 @@ public final class Recovery {
      * copy gets a new one.
      */
     public static ReplicaId identity(
-            JournalStorage storage, Codec codec, @Nullable ReplicaId wanted, Supplier<ReplicaId> identities) {
+            Storage storage, Codec codec, @Nullable ReplicaId wanted, Supplier<ReplicaId> identities) {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
         if (stored.isEmpty()) {
             checkUnused(storage);
@@ -164,14 +165,14 @@ public final class Recovery {
     }
 
     /* the snapshot with the identity is always written first */
-    private static void checkUnused(JournalStorage storage) {
+    private static void checkUnused(Storage storage) {
         long records = count(storage);
         if (records > 0) {
             throw new CorruptDataException("the storage has " + records + " records and no snapshot: " + REMEDY);
         }
     }
 
-    private static long count(JournalStorage storage) {
+    private static long count(Storage storage) {
         long[] records = new long[1];
         storage.readRecords(record -> records[0]++);
         return records[0];
@@ -190,12 +191,12 @@ public final class Recovery {
      *
      * @return the identity that the storage had; for a new storage, the present one
      */
-    public ReplicaId restore(JournalStorage storage, Journal journal) {
+    public ReplicaId restore(Storage storage, Journal journal) {
         Optional<SnapshotReader> stored = SnapshotReader.open(storage);
         ReplicaId before = stored.isPresent() ? restore(stored.get(), storage, journal) : state.id();
         boolean mine = stored.isPresent() && before.equals(state.id());
         List<byte[]> newClasses =
-                storage.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
+                journal.keepsNothing() ? List.of() : journal.fieldOrders().adopt(state.codec());
         if (mine) {
             state.identity().reopen();
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
@@ -207,7 +208,7 @@ public final class Recovery {
     }
 
     /* returns the identity that the storage had */
-    private ReplicaId restore(SnapshotReader stored, JournalStorage storage, Journal journal) {
+    private ReplicaId restore(SnapshotReader stored, Storage storage, Journal journal) {
         ReplicaId before;
         try (SnapshotReader snapshot = stored) {
             before = restore(snapshot, journal.fieldOrders());

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.replica.Storage;
 
 /** Reads the parts of a stored snapshot one at a time; {@link Checkpoint} describes them. */
 public final class SnapshotReader implements Closeable {
@@ -25,7 +26,7 @@ public final class SnapshotReader implements Closeable {
     }
 
     /** Opens the last snapshot of a storage; empty if there is none. */
-    static Optional<SnapshotReader> open(JournalStorage storage) {
+    static Optional<SnapshotReader> open(Storage storage) {
         return storage.openSnapshot().map(SnapshotReader::new);
     }
 

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.replica.SnapshotWriter;
+import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
@@ -21,17 +23,17 @@ public final class StoredStateCopy {
 
     private final ReplicaState state;
     private final Codec codec;
-    private final JournalStorage.Snapshot writer;
+    private final SnapshotWriter writer;
     private long bytes;
 
-    StoredStateCopy(ReplicaState state, JournalStorage.Snapshot writer) {
+    StoredStateCopy(ReplicaState state, SnapshotWriter writer) {
         this.state = state;
         this.codec = state.codec();
         this.writer = writer;
     }
 
     /** Writes the snapshot and returns its length. */
-    long write(JournalStorage storage) {
+    long write(Storage storage) {
         try (SnapshotReader last = SnapshotReader.open(storage).orElseThrow()) {
             Recovery.Head head = Recovery.head(codec, last);
             put(

@@ -9,17 +9,15 @@ import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.Refusal;
 
 /** The counters of a replica since it was opened. Guarded by the replica's lock, except for {@link #peerVersion}. */
 public final class ReplicaCounters {
 
-    /** A refused part of a message. */
-    public record RefusedPart(String object, CrdtException reason) {}
-
     /* by the ordinal of the metric */
     private final long[] counts = new long[Metric.values().length];
     private final Map<String, Long> refused = new TreeMap<>();
-    private final List<RefusedPart> refusedParts = new ArrayList<>();
+    private final List<Refusal> refusedParts = new ArrayList<>();
 
     /* only the last one, so that invented replicas cannot fill the memory */
     private volatile VersionVector peerVersion = VersionVector.empty();
@@ -46,15 +44,15 @@ public final class ReplicaCounters {
     /** Counts a refused part of a message whose other parts were accepted. */
     public void refused(String object, CrdtException refusal) {
         refused(refusal);
-        refusedParts.add(new RefusedPart(object, refusal));
+        refusedParts.add(new Refusal(object, refusal));
     }
 
     /** Returns the parts refused since the previous call. */
-    public List<RefusedPart> takeRefusedParts() {
+    public List<Refusal> takeRefusedParts() {
         if (refusedParts.isEmpty()) {
             return List.of();
         }
-        List<RefusedPart> taken = List.copyOf(refusedParts);
+        List<Refusal> taken = List.copyOf(refusedParts);
         refusedParts.clear();
         return taken;
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.Metric;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -40,12 +41,12 @@ final class AnswerReceiver {
         this.arrivals = arrivals;
     }
 
-    Response onRows(Message.Rows rows, Consumer<Message> store) {
+    Reaction onRows(Message.Rows rows, Consumer<Message> store) {
         claims.check(rows.header());
         claims.check(rows.rows());
         if (isPartOfMore(rows.links())) {
             state.counters().add(Metric.HOLES);
-            return Response.WAITING;
+            return Reactions.WAITING;
         }
         AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
         progress.came(rows.index());
@@ -65,9 +66,9 @@ final class AnswerReceiver {
         joins.note(rows.links());
         completed(rows.answer(), progress, store);
         if (listed.size() < rows.rows().size()) {
-            return Response.replying(List.of(replies.pullLists()));
+            return Reactions.replying(List.of(replies.pullLists()));
         }
-        return joined.size() < listed.size() ? Response.WAITING : Response.NOTHING;
+        return joined.size() < listed.size() ? Reactions.WAITING : Reactions.NOTHING;
     }
 
     /** Replays stored rows. */
@@ -83,7 +84,7 @@ final class AnswerReceiver {
         return links != null && !state.version().covers(claims.seenBy(links.since()));
     }
 
-    Response onAdvance(Message.Advance advance, Consumer<Message> store) {
+    Reaction onAdvance(Message.Advance advance, Consumer<Message> store) {
         claims.check(advance.header());
         AnswerProgress progress = answers.computeIfAbsent(advance.answer(), id -> new AnswerProgress());
         progress.end(new Message.Advance(
@@ -96,10 +97,10 @@ final class AnswerReceiver {
         completed(advance.answer(), progress, store);
         boolean isDone = state.version().covers(claims.seenBy(advance.header()));
         List<Integer> lost = isDone || !isMadeForThis(advance) ? List.of() : progress.lost();
-        Response response = lost.isEmpty()
+        Reaction reaction = lost.isEmpty()
                 ? unreadable.askFor(advance.answer().sender(), replies)
-                : Response.replying(List.of(replies.encode(new Message.Again(advance.answer(), lost))));
-        return response.waiting(answers.containsKey(advance.answer()));
+                : Reactions.replying(List.of(replies.encode(new Message.Again(advance.answer(), lost))));
+        return Reactions.waiting(reaction, answers.containsKey(advance.answer()));
     }
 
     private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> store) {

@@ -5,15 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.message.Message;
 
 /** Tracks the progress of large answers, for progress reports only. Guarded by the replica's lock. */
 public final class Arrivals {
 
     private static final int MAX_ANSWERS = 8;
-
-    /** The number of objects of an answer that have arrived, and the expected total. */
-    public record Progress(long received, long expected) {}
 
     private static final class Arrival {
 
@@ -44,7 +42,7 @@ public final class Arrivals {
     }
 
     /** Returns the progress of the answer with the most objects received, among those that go beyond a version. */
-    Optional<Progress> largest(VersionVector version) {
+    Optional<CatchUp> largest(VersionVector version) {
         arrivals.values().removeIf(arrival -> version.covers(arrival.outline.header()));
         Arrival largest = null;
         for (Arrival arrival : arrivals.values()) {
@@ -54,6 +52,6 @@ public final class Arrivals {
         }
         return largest == null
                 ? Optional.empty()
-                : Optional.of(new Progress(largest.received, largest.outline.objects()));
+                : Optional.of(new CatchUp(largest.received, largest.outline.objects()));
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.replica.protocol;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.ProtocolLevel;
@@ -55,17 +56,17 @@ final class Audit {
     }
 
     /** Compares a range with that of a peer at the given version, and requests its objects if they differ. */
-    Response receive(Message.Range range, VersionVector version, Fingerprint theirs) {
+    Reaction receive(Message.Range range, VersionVector version, Fingerprint theirs) {
         if (!version.equals(state.version()) || !state.isSettled()) {
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         ValueHash hash = new ValueHash(state);
         state.objects().between(range.low(), range.high()).forEach(hash::add);
         if (hash.sum().equals(theirs)) {
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         state.counters().add(Metric.DIVERGENCES);
-        return Response.replying(
+        return Reactions.replying(
                 List.of(replies.rangePull(new Message.Range(range.answer(), range.low(), range.high(), version, 1))));
     }
 }

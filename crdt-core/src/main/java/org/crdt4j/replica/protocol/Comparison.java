@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.protocol;
 
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 
@@ -11,8 +12,8 @@ public interface Comparison {
     boolean isDue(Fingerprint mine, Fingerprint theirs);
 
     /** Handles the peer's fingerprint of a range of names. */
-    Response receive(Message.RangeDigest digest);
+    Reaction receive(Message.RangeDigest digest);
 
     /** Handles the peer's objects in a range of names. */
-    Response receive(Message.RangeRows rows);
+    Reaction receive(Message.RangeRows rows);
 }

@@ -4,6 +4,7 @@ package org.crdt4j.replica.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.Metric;
@@ -29,32 +30,32 @@ final class DigestReceiver {
         this.refusals = new Refusals(state);
     }
 
-    Response onDigest(Message.Digest digest) {
+    Reaction onDigest(Message.Digest digest) {
         claims.check(digest.version());
         VersionVector theirs = claims.seenBy(digest.version());
         return compared(compare(digest, theirs), theirs);
     }
 
-    Response onCheck(Message.Check check) {
+    Reaction onCheck(Message.Check check) {
         if (replies.matches(check)) {
-            return compared(Response.NOTHING, state.version());
+            return compared(Reactions.NOTHING, state.version());
         }
-        return Response.replying(List.of(replies.digest(false)));
+        return Reactions.replying(List.of(replies.digest(false)));
     }
 
-    Response onPull(Message.Pull pull) {
+    Reaction onPull(Message.Pull pull) {
         claims.check(pull.version());
         VersionVector theirs = claims.seenBy(pull.version());
         var complete = new Message.Pull(theirs, pull.scan(), pull.list(), pull.beyond());
-        return compared(new Response(false, replies.answer(complete, ProtocolLevel.of(pull.version()))), theirs);
+        return compared(new Reaction(false, replies.answer(complete, ProtocolLevel.of(pull.version()))), theirs);
     }
 
-    private Response compared(Response response, VersionVector theirs) {
+    private Reaction compared(Reaction reaction, VersionVector theirs) {
         state.counters().peerVersion(theirs);
-        return response.comparing(state.version(), theirs);
+        return Reactions.comparing(reaction, state.version(), theirs);
     }
 
-    private Response compare(Message.Digest digest, VersionVector theirs) {
+    private Reaction compare(Message.Digest digest, VersionVector theirs) {
         VersionVector version = state.version();
         List<byte[]> answer = new ArrayList<>();
         boolean lacks = !version.covers(theirs) && refusals.isWorthAsking(theirs);
@@ -71,7 +72,7 @@ final class DigestReceiver {
         } else if (differs) {
             onDifference(digest, answer);
         }
-        return new Response(false, unreadable.askFor(answer, replies).iterator(), lacks);
+        return new Reaction(false, unreadable.askFor(answer, replies).iterator(), lacks);
     }
 
     /* The versions are equal but the contents are not: one side has events beyond the version. They are requested too, since that is the
@@ -86,10 +87,10 @@ final class DigestReceiver {
     }
 
     /* Neither side has events beyond the version, so they have diverged. */
-    private Response onDivergence(Message.Digest digest) {
+    private Reaction onDivergence(Message.Digest digest) {
         state.counters().add(Metric.DIVERGENCES);
         return comparison.isDue(state.objects().fingerprints().ofVisible(), digest.fingerprint())
-                ? new Response(false, replies.comparison())
-                : Response.NOTHING;
+                ? new Reaction(false, replies.comparison())
+                : Reactions.NOTHING;
     }
 }

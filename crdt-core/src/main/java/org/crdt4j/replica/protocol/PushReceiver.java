@@ -17,6 +17,7 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.StaleReplicaException;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.LateTimes;
 import org.crdt4j.replica.objects.Metric;
@@ -114,7 +115,7 @@ final class PushReceiver {
     }
 
     /** Handles a push. */
-    Response onPush(Message.AnyPush push, Consumer<Message> store) {
+    Reaction onPush(Message.AnyPush push, Consumer<Message> store) {
         checkAuthor(push);
         return joinOrHold(push, store);
     }
@@ -127,26 +128,26 @@ final class PushReceiver {
     }
 
     /* an early event is forwarded too: other peers may have what it waits for */
-    private Response joinOrHold(Message.AnyPush event, Consumer<Message> store) {
-        Response response = join(event, store);
-        if (response.grew()) {
+    private Reaction joinOrHold(Message.AnyPush event, Consumer<Message> store) {
+        Reaction reaction = join(event, store);
+        if (reaction.grew()) {
             scans.forget(event);
             state.history().recent().add(event);
-        } else if (response.lacks() && state.history().early().add(event)) {
-            return Response.early(true);
+        } else if (reaction.lacks() && state.history().early().add(event)) {
+            return Reactions.early(true);
         }
-        return response;
+        return reaction;
     }
 
     /** Handles the events that a peer has sent again. A refused one does not block the others. */
-    Response onEvents(Message.Events events, Consumer<Message> store) {
+    Reaction onEvents(Message.Events events, Consumer<Message> store) {
         boolean grew = false;
         boolean waits = false;
         for (Message.AnyPush event : events.events()) {
             try {
-                Response response = joinOrHold(event, store);
-                grew |= response.grew();
-                waits |= response.waits();
+                Reaction reaction = joinOrHold(event, store);
+                grew |= reaction.grew();
+                waits |= Reactions.waits(reaction);
             } catch (DuplicateReplicaException duplicate) {
                 throw duplicate; // all are received again under another identity
             } catch (CrdtException refusal) {
@@ -154,7 +155,7 @@ final class PushReceiver {
             }
         }
         state.counters().add(Metric.ANSWERS_COMPLETED);
-        return new Response(grew, Collections.emptyIterator()).waiting(waits);
+        return Reactions.waiting(new Reaction(grew, Collections.emptyIterator()), waits);
     }
 
     /* whether an early event has now been applied, or never will be */
@@ -163,8 +164,8 @@ final class PushReceiver {
             return false;
         }
         try {
-            Response response = joinOrHold(event, store);
-            return response.grew() || !response.lacks();
+            Reaction reaction = joinOrHold(event, store);
+            return reaction.grew() || !reaction.lacks();
         } catch (CrdtException refusal) {
             state.counters().refused(event.parts().get(0).row().name(), refusal);
             return true;
@@ -183,7 +184,7 @@ final class PushReceiver {
         }
     }
 
-    private Response join(Message.AnyPush push, Consumer<Message> store) {
+    private Reaction join(Message.AnyPush push, Consumer<Message> store) {
         ReplicaId origin = push.origin();
         long last = push.last();
         claims.checkPossible(origin, last);
@@ -195,17 +196,17 @@ final class PushReceiver {
             if (state.received().addInterval(origin, push.first(), last)) {
                 store.accept(push);
             }
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         List<Part> ready = ready(decoded, origin);
         if (!state.settings().rules().isApplicable(ready.size(), decoded.size())) {
             state.counters().add(Metric.HOLES);
-            return Response.early(false);
+            return Reactions.early(false);
         }
         apply(ready, push);
         store.accept(push);
         state.counters().add(Metric.PUSHES_APPLIED);
-        return state.received().contiguous(origin) < last ? Response.APPLIED_AFTER_GAP : Response.APPLIED;
+        return state.received().contiguous(origin) < last ? Reactions.APPLIED_AFTER_GAP : Reactions.APPLIED;
     }
 
     /* whether an event is known to be early without decoding its content */

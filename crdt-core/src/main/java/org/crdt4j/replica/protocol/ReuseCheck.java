@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.Contradictions;
 import org.crdt4j.replica.objects.ReplicaState;
@@ -45,7 +46,7 @@ final class ReuseCheck {
      * @throws DuplicateReplicaException if the peer has other events under this replica's numbers
      */
     @Nullable
-    Response intercept(Message message) {
+    Reaction intercept(Message message) {
         VersionVector theirs = events.isOpen() ? versionIn(message) : null;
         if (theirs == null) {
             return null;
@@ -55,11 +56,11 @@ final class ReuseCheck {
         if (known < events.first() - 1 || known > state.identity().lastEvent()) {
             return null; // the peer lacks earlier events and confirms nothing, or it has the proof
         }
-        Response response = known >= events.first() && events.areUnsent() ? examine(message) : null;
-        if (response == null) {
+        Reaction reaction = known >= events.first() && events.areUnsent() ? examine(message) : null;
+        if (reaction == null) {
             events.end();
         }
-        return response;
+        return reaction;
     }
 
     private @Nullable VersionVector versionIn(Message message) {
@@ -82,14 +83,14 @@ final class ReuseCheck {
     }
 
     /* returns null if there is no proof, and nothing more to compare */
-    private @Nullable Response examine(Message message) {
+    private @Nullable Reaction examine(Message message) {
         if (message instanceof Message.Rows rows) {
             rows.rows().forEach(row -> check(row, true));
             return requests > 0 ? noted(rows) : null;
         } else if (message instanceof Message.Piece piece) {
             check(piece.row(), piece.isLast());
             Message closing = piece.closing();
-            return requests == 0 ? null : closing == null ? Response.NOTHING : examine(closing);
+            return requests == 0 ? null : closing == null ? Reactions.NOTHING : examine(closing);
         } else if (message instanceof Message.RangeRows rows) {
             rows.rows().forEach(row -> check(row, true));
             return requests == 0 ? null : finish(rows.range().high().isEmpty());
@@ -100,10 +101,10 @@ final class ReuseCheck {
             compared.clear();
             return requests == 0 ? null : finish(parts == end.total());
         } else if (message instanceof Message.RangeDigest scan && !scan.range().isComparison() && requests > 0) {
-            return Response.replying(List.of(replies.rangePull(scan.range())));
+            return Reactions.replying(List.of(replies.rangePull(scan.range())));
         }
         return requests++ < MOST_REQUESTS
-                ? Response.replying(
+                ? Reactions.replying(
                         List.of(replies.pullRows(events.without(state.received().shortVersion()))))
                 : null;
     }
@@ -115,17 +116,17 @@ final class ReuseCheck {
         }
     }
 
-    private Response noted(Message.Rows rows) {
+    private Reaction noted(Message.Rows rows) {
         compared.add(new Part(rows.answer(), rows.index()));
-        return Response.NOTHING;
+        return Reactions.NOTHING;
     }
 
     /* the rows were not joined, so a digest starts the exchange again */
-    private Response finish(boolean isComplete) {
+    private Reaction finish(boolean isComplete) {
         if (!isComplete) {
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         events.end();
-        return Response.replying(List.of(replies.digest(false)));
+        return Reactions.replying(List.of(replies.digest(false)));
     }
 }

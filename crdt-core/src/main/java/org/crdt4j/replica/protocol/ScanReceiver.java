@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.ProtocolLevel;
 import org.crdt4j.replica.objects.Metric;
@@ -29,30 +30,30 @@ final class ScanReceiver {
         this.arrivals = arrivals;
     }
 
-    Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
+    Reaction onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
         Message.Range range = digest.range();
         if (!state.objects().fingerprints().ofRange(range.low(), range.high()).equals(digest.fingerprint())) {
-            return Response.replying(List.of(replies.rangePull(range)));
+            return Reactions.replying(List.of(replies.rangePull(range)));
         }
         arrivals.add(
                 range.answer(),
                 state.objects().between(range.low(), range.high()).size());
         scanned(range, digest.floor(), store);
-        return Response.NOTHING;
+        return Reactions.NOTHING;
     }
 
     /* A range of a scan that another replica started, perhaps an earlier one at this address, cannot be answered here: this replica may
      * lack events that its header covers. */
-    Response onRangePull(Message.RangePull pull) {
+    Reaction onRangePull(Message.RangePull pull) {
         return pull.range().answer().sender().equals(state.id())
-                ? new Response(
+                ? new Reaction(
                         false,
                         replies.range(
                                 pull.range(), ProtocolLevel.of(pull.range().header())))
-                : Response.NOTHING;
+                : Reactions.NOTHING;
     }
 
-    Response onRangeRows(Message.RangeRows message, Consumer<Message> store) {
+    Reaction onRangeRows(Message.RangeRows message, Consumer<Message> store) {
         List<Message.Row> joined = joins.joinAll(message.rowsAbove(state.version()), message.seen(), message.links());
         noteRemovals(joined, message.seen());
         arrivals.add(message.range().answer(), joined.size());
@@ -64,7 +65,7 @@ final class ScanReceiver {
             store.accept(new Message.Rows(message.range().answer(), 0, message.seen(), joined, message.links()));
         }
         joins.note(message.links());
-        return joined.size() < message.rows().size() ? Response.WAITING : Response.NOTHING;
+        return joined.size() < message.rows().size() ? Reactions.WAITING : Reactions.NOTHING;
     }
 
     /** Replays a stored range. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.WireInput;
+import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.objects.ReplicaState;
 
@@ -49,16 +51,16 @@ public final class Synchronizer {
     }
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
-    public Response receive(Message message, Consumer<Message> store) {
-        Response response = reuse.intercept(message);
-        if (response == null) {
-            response = react(message, store);
+    public Reaction receive(Message message, Consumer<Message> store) {
+        Reaction reaction = reuse.intercept(message);
+        if (reaction == null) {
+            reaction = react(message, store);
             pushes.releaseEarly(store);
         }
-        return response;
+        return reaction;
     }
 
-    private Response react(Message message, Consumer<Message> store) {
+    private Reaction react(Message message, Consumer<Message> store) {
         if (message instanceof Message.AnyPush push) {
             return pushes.onPush(push, store);
         } else if (message instanceof Message.Events events) {
@@ -74,7 +76,7 @@ public final class Synchronizer {
         } else if (message instanceof Message.Advance advance) {
             return answers.onAdvance(advance, store);
         } else if (message instanceof Message.Again lost) {
-            return new Response(false, replies.again(lost));
+            return new Reaction(false, replies.again(lost));
         } else if (message instanceof Message.RangeDigest digest) {
             return onRangeDigest(digest, store);
         } else if (message instanceof Message.RangePull pull) {
@@ -88,13 +90,13 @@ public final class Synchronizer {
         } else if (message instanceof Message.Outline outline) {
             claims.check(outline.header());
             arrivals.expect(outline);
-            return Response.NOTHING;
+            return Reactions.NOTHING;
         }
         throw WireInput.corrupt("a " + message.getClass().getSimpleName() + " from a peer");
     }
 
     /* audits and comparisons use the messages of a scan */
-    private Response onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
+    private Reaction onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
         Message.Range range = digest.range();
         claims.check(range.header());
         if (Audit.isAudit(range)) {
@@ -104,7 +106,7 @@ public final class Synchronizer {
     }
 
     /* the row takes its place in the answer once it is joined completely */
-    private Response onPiece(Message.Piece piece, Consumer<Message> store) {
+    private Reaction onPiece(Message.Piece piece, Consumer<Message> store) {
         claims.check(piece.header());
         claims.check(List.of(piece.row()));
         Message closing = pieces.receive(piece, claims.seenBy(piece.header()), store);
@@ -112,7 +114,7 @@ public final class Synchronizer {
             arrivals.add(part.range().answer(), 1);
             scans.scanned(part.range(), part.floor(), store);
         }
-        return closing instanceof Message.Rows rows ? answers.onRows(rows, store) : Response.NOTHING;
+        return closing instanceof Message.Rows rows ? answers.onRows(rows, store) : Reactions.NOTHING;
     }
 
     /** Replays a stored message other than a mark. */
@@ -137,7 +139,7 @@ public final class Synchronizer {
     }
 
     /** Returns the progress of the largest answer in transit. */
-    public Optional<Arrivals.Progress> catchUp() {
+    public Optional<CatchUp> catchUp() {
         return arrivals.largest(state.version());
     }
 }

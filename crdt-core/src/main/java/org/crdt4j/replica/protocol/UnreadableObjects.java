@@ -24,6 +24,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.objects.Assembly;
@@ -238,9 +239,9 @@ public final class UnreadableObjects {
     }
 
     /** Requests the whole state of the objects for which many messages are kept. */
-    Response askFor(ReplicaId peer, Replies replies) {
+    Reaction askFor(ReplicaId peer, Replies replies) {
         Message.AnswerId answer = new Message.AnswerId(peer, 0);
-        return Response.replying(withLongMessages().stream()
+        return Reactions.replying(withLongMessages().stream()
                 .map(name -> replies.rangePull(new Message.Range(answer, name, name + '\0', VersionVector.empty())))
                 .toList());
     }
