@@ -19,13 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A public package is exported, an inner one never. */
 final class ModuleExportsTest {
-    private static final Set<String> INNER = Set.of(
-            "org.crdt4j.internal",
-            "org.crdt4j.codec.kryo",
-            "org.crdt4j.replica.journal",
-            "org.crdt4j.replica.message",
-            "org.crdt4j.replica.objects",
-            "org.crdt4j.replica.protocol");
+    private static final Set<String> INNER = Set.of("org.crdt4j.internal", "org.crdt4j.codec.kryo");
 
     @Test
     void exports_areThePackagesWithPublicTypesButTheInnerOnes() throws IOException {
@@ -33,7 +27,7 @@ final class ModuleExportsTest {
                 .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(HouseRulesTest.ROOT).stream()
                         .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
                         .map(JavaClass::getPackageName)
-                        .filter(name -> !INNER.contains(name))
+                        .filter(name -> !INNER.contains(name) && !name.startsWith("org.crdt4j.replica."))
                         .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(expected, exportsOfTheModule());
     }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
-import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.write.Admission;
 
 /**
  * Base class of all handles. A handle refers to an object of a replica by name. The object is created by its first change, and the handle

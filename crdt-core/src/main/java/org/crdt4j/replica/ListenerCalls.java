@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import org.crdt4j.replica.listen.Callbacks;
 
 /**
  * Controls which threads call the listeners of a replica, and shows whether they keep up. Thread-safe.

@@ -10,10 +10,19 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.journal.Journal;
-import org.crdt4j.replica.objects.Admission;
-import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.UnreadableEntry;
+import org.crdt4j.replica.listen.Backlog;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.repair.ClockCorrection;
+import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableEntry;
+import org.crdt4j.replica.write.Admission;
+import org.crdt4j.replica.write.Draft;
+import org.crdt4j.replica.write.Mutator;
+import org.crdt4j.replica.write.ObjectLookup;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
 /** Gives handles access to the objects of a replica: queries, single and atomic updates, and listeners. Thread-safe. */
@@ -25,7 +34,7 @@ final class LiveObjects implements ObjectAccess {
     private final Listeners listeners;
     private final ObjectLookup lookup;
     private final RightsRequests rights;
-    private final LateWrites lateWrites;
+    private final ClockCorrection clockCorrection;
     private final Journal journal;
     private @Nullable Draft transaction;
 
@@ -36,7 +45,7 @@ final class LiveObjects implements ObjectAccess {
             Listeners listeners,
             ObjectLookup lookup,
             RightsRequests rights,
-            LateWrites lateWrites,
+            ClockCorrection clockCorrection,
             Journal journal) {
         this.state = state;
         this.replicaLock = replicaLock;
@@ -44,7 +53,7 @@ final class LiveObjects implements ObjectAccess {
         this.listeners = listeners;
         this.lookup = lookup;
         this.rights = rights;
-        this.lateWrites = lateWrites;
+        this.clockCorrection = clockCorrection;
         this.journal = journal;
     }
 
@@ -160,7 +169,7 @@ final class LiveObjects implements ObjectAccess {
 
     /** Corrects writes if the update has found the clock ahead, and writes a portion of a snapshot. Returns whether one is due. */
     boolean finishUpdate() {
-        lateWrites.correct();
+        clockCorrection.correct();
         return journal.advanceIfDue(state, true);
     }
 

@@ -7,7 +7,8 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.write.Admission;
+import org.crdt4j.replica.write.Mutator;
 import org.jspecify.annotations.Nullable;
 
 /** The access of a handle to its object: in the replica, or in a transaction. */

@@ -22,16 +22,30 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.compaction.Compaction;
+import org.crdt4j.replica.exchange.Incoming;
+import org.crdt4j.replica.exchange.Reception;
+import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.identity.RetirementCoordinator;
+import org.crdt4j.replica.inspect.Explanations;
+import org.crdt4j.replica.inspect.Invariants;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.journal.Recovery;
-import org.crdt4j.replica.objects.KnownTypes;
-import org.crdt4j.replica.objects.Metric;
-import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ObjectNames;
-import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.protocol.Replies;
-import org.crdt4j.replica.protocol.Synchronizer;
-import org.crdt4j.replica.protocol.UnreadableObjects;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.repair.ClockCorrection;
+import org.crdt4j.replica.repair.Reconciliation;
+import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Replies;
+import org.crdt4j.replica.sync.Synchronizer;
+import org.crdt4j.replica.unreadable.KnownTypes;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.write.ObjectLookup;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
 
 /**
  * A replica: named objects that can be changed locally at any time, and that converge with those of all other replicas when messages get
@@ -72,7 +86,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Listeners listeners;
     private final Replies replies;
     private final Updates updates;
-    private final LateWrites lateWrites;
+    private final ClockCorrection clockCorrection;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
     private final Reconciliation reconciliation;
@@ -104,9 +118,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         /* changes of the application */
         ObjectLookup lookup = new ObjectLookup(state, unreadable);
         updates = new Updates(state, replicaLock, replies, journal, listeners);
-        lateWrites = new LateWrites(name, state, updates, lookup);
+        clockCorrection = new ClockCorrection(name, state, updates, lookup);
         RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
-        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, lateWrites, journal);
+        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, clockCorrection, journal);
 
         /* messages of peers */
         retirement = new RetirementCoordinator(state, replicaLock, waiters, updates, journal, time, builder.identities);
@@ -246,7 +260,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public byte[] digest() {
         return replicaLock.changing(
                 () -> {
-                    lateWrites.checkClock();
+                    clockCorrection.checkClock();
                     state.counters().add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
                     retirement.followUp();
                     return replies.opening();
@@ -294,7 +308,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* makes the replica ready to answer, and returns the complete version */
     private VersionVector prepare(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
-        lateWrites.checkClock();
+        clockCorrection.checkClock();
         return state.received().retirements().complete(seen);
     }
 

@@ -19,9 +19,10 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.message.BatchLimits;
-import org.crdt4j.replica.objects.ReplicaSettings;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.store.ReplicaSettings;
+import org.crdt4j.replica.store.SyncRules;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Replica}; see {@link Replica#builder}. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.exchange.ExchangeFile;
 
 /**
  * Exchanges changes between replicas without a node, by messages over any transport or by files, and waits for them. Part of

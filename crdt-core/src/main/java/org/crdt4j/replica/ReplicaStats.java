@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.objects.Metric;
-import org.crdt4j.replica.objects.ReplicaCounters;
-import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.UnencodableObjects;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ReplicaCounters;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.UnencodableObjects;
 
 /**
  * The statistics of a replica since it was opened.

@@ -15,7 +15,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.map.LastWriterWinsMap;
-import org.crdt4j.replica.objects.Admission;
+import org.crdt4j.replica.write.Admission;
 
 /**
  * A handle of a map in which the newest write of a key wins. Its change reports include overruled writes. Thread-safe. See

@@ -11,8 +11,9 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.objects.Admission;
-import org.crdt4j.replica.objects.ObjectEntry;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.write.Admission;
+import org.crdt4j.replica.write.Mutator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.objects.Admission;
-import org.crdt4j.replica.objects.ObjectNames;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.write.Admission;
+import org.crdt4j.replica.write.Mutator;
 import org.jspecify.annotations.Nullable;
 
 /**

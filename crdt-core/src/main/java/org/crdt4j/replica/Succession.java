@@ -4,6 +4,7 @@ package org.crdt4j.replica;
 import java.time.Duration;
 import java.util.Objects;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.identity.Handover;
 
 /**
  * Passes identities from replicas that end to replicas that start. Versions, clocks and counters have an entry for each identity, so they

@@ -5,8 +5,8 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.objects.Retirements;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.replica.store.SyncRules;
 
 /** The rules, each time with one of them left out. The simulations must notice every one. */
 public enum BrokenRules {

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.objects.RemovalLog;
+import org.crdt4j.replica.store.RemovalLog;
 import org.junit.jupiter.api.Test;
 
 /** What a peer has missed costs bytes for each change, however large the changed objects are. */

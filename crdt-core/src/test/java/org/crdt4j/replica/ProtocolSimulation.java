@@ -17,7 +17,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.StaleReplicaException;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.store.SyncRules;
 import org.jspecify.annotations.Nullable;
 
 /**

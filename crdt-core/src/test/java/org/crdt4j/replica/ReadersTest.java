@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.store.SyncRules;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

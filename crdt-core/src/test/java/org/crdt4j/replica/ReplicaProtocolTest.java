@@ -16,8 +16,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.EarlyEvents;
-import org.crdt4j.replica.protocol.Replies;
+import org.crdt4j.replica.store.EarlyEvents;
+import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 

@@ -21,7 +21,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.objects.Retirements;
+import org.crdt4j.replica.store.Retirements;
 import org.crdt4j.set.GrowOnlySet;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.replica.rights.RightsRequests;
 import org.junit.jupiter.api.Test;
 
 /** A replica without rights gets those of others, if it asks. */

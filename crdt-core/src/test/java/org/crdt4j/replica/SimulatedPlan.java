@@ -4,7 +4,7 @@ package org.crdt4j.replica;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.crdt4j.replica.message.BatchLimits;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.store.SyncRules;
 
 /** All faults of a schedule in one place. */
 record SimulatedPlan(

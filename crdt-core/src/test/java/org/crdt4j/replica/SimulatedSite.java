@@ -18,7 +18,8 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.objects.SyncRules;
+import org.crdt4j.replica.inspect.Invariants;
+import org.crdt4j.replica.store.SyncRules;
 import org.jspecify.annotations.Nullable;
 
 /** A place where a replica runs: it can be stopped and started, and lose its storage; messages come to the place, whoever lives there. */

@@ -15,6 +15,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.replica.identity.Handover;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.BeforeEach;

@@ -11,15 +11,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.objects.KeptMessages;
-import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.UnreadableEntry;
-import org.crdt4j.replica.protocol.PieceStream;
-import org.crdt4j.replica.protocol.UnreadableObjects;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.KeptMessages;
+import org.crdt4j.replica.unreadable.UnreadableEntry;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot in progress. It is written a portion of the objects at a time, while the replica keeps running. {@link Recovery} reads it. */

@@ -13,7 +13,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.objects.KeptMessages;
+import org.crdt4j.replica.unreadable.KeptMessages;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 

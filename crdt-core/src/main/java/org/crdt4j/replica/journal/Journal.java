@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
-import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**

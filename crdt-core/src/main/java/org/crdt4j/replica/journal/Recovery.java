@@ -18,14 +18,14 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.objects.ObjectEntry;
-import org.crdt4j.replica.objects.ReplicaState;
-import org.crdt4j.replica.objects.WholeRow;
-import org.crdt4j.replica.protocol.Synchronizer;
-import org.crdt4j.replica.protocol.UnreadableObjects;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Synchronizer;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
 /** Restores a replica from its storage: the snapshot, then the messages that changed it since, including its own pushes. */

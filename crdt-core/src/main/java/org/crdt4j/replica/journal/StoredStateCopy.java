@@ -10,7 +10,7 @@ import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.objects.ReplicaState;
+import org.crdt4j.replica.store.ReplicaState;
 
 /**
  * Builds the snapshot for a new identity from the stored bytes instead of the objects, for the case that an object cannot be encoded. So nothing is

@@ -37,7 +37,7 @@ public sealed interface Message {
      * @param version all events that the sender has
      * @param scan whether to compare all objects, regardless of the versions
      * @param list whether dots that are left out must be listed, because their summary could not be resolved
-     * @param beyond the sender's events beyond its version, see {@link EventsAhead}; it then wants the missing pushes, if they are still kept.
+     * @param beyond the sender's events beyond its version, see {@code EventsAhead}; it then wants the missing pushes, if they are still kept.
      * Null if it wants rows
      */
     record Pull(

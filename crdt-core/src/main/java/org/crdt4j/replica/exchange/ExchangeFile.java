@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.exchange;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.Refusal;
+
+/**
+ * The file format of exported messages: the text CRDT4JX and the format number, each message after its length, -1, and a CRC32C of all
+ * this. Numbers have four bytes, big-endian.
+ */
+public final class ExchangeFile {
+
+    private static final byte[] HEADER = "CRDT4JX\u0001".getBytes(StandardCharsets.US_ASCII);
+    private static final int END = -1;
+
+    /** Messages are received in batches of about this size, so that one disk write covers many. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private ExchangeFile() {}
+
+    public static void write(Path file, List<byte[]> messages) {
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        try {
+            try (FileChannel channel = FileChannel.open(
+                            part,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.WRITE);
+                    var checked = new CheckedOutputStream(
+                            new BufferedOutputStream(Channels.newOutputStream(channel)), new CRC32C());
+                    var out = new DataOutputStream(checked)) {
+                out.write(HEADER);
+                for (byte[] message : messages) {
+                    out.writeInt(message.length);
+                    out.write(message);
+                }
+                out.writeInt(END);
+                out.writeInt((int) checked.getChecksum().getValue());
+                out.flush();
+                channel.force(true);
+            }
+            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file + ": " + e, deletedAfter(e, part));
+        }
+    }
+
+    private static IOException deletedAfter(IOException failure, Path part) {
+        try {
+            Files.deleteIfExists(part);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    /** Verifies the whole file, then passes its messages to a replica. Returns the refusals of single objects. */
+    public static List<Refusal> read(Path file, Function<List<byte[]>, List<Reaction>> receiver) {
+        List<Refusal> refusals = new ArrayList<>();
+        List<byte[]> batch = new ArrayList<>();
+        int[] bytes = new int[1];
+        try {
+            forEachMessage(file, message -> {});
+            forEachMessage(file, message -> {
+                batch.add(message);
+                bytes[0] += message.length;
+                if (bytes[0] >= BATCH_BYTES) {
+                    take(batch, receiver, refusals);
+                    bytes[0] = 0;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file + ": " + e, e);
+        }
+        take(batch, receiver, refusals);
+        return List.copyOf(refusals);
+    }
+
+    /* a replica stops before a message that it refuses, and throws if that is the first one */
+    private static void take(
+            List<byte[]> batch, Function<List<byte[]>, List<Reaction>> receiver, List<Refusal> refusals) {
+        while (!batch.isEmpty()) {
+            List<Reaction> reactions = receiver.apply(List.copyOf(batch));
+            reactions.forEach(reaction -> refusals.addAll(reaction.refusals()));
+            batch.subList(0, reactions.size()).clear();
+        }
+    }
+
+    private static void forEachMessage(Path file, Consumer<byte[]> action) throws IOException {
+        long left = Files.size(file) - HEADER.length - 2 * Integer.BYTES;
+        try (var checked = new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), new CRC32C());
+                var in = new DataInputStream(checked)) {
+            byte[] header = in.readNBytes(HEADER.length);
+            if (!Arrays.equals(header, HEADER)) {
+                throw new CorruptDataException(
+                        isNewer(header)
+                                ? file + " was written by a newer version: update this program"
+                                : file + " was not written by exportTo");
+            }
+            while (left >= 0) {
+                int length = in.readInt();
+                if (length == END) {
+                    int expected = (int) checked.getChecksum().getValue();
+                    if (left == 0 && in.readInt() == expected) {
+                        return;
+                    }
+                    break;
+                }
+                left -= Integer.BYTES + (long) length;
+                if (length < 0 || left < 0) {
+                    break;
+                }
+                action.accept(in.readNBytes(length));
+            }
+        }
+        throw new CorruptDataException(file + " is damaged or cut off: export it again");
+    }
+
+    private static boolean isNewer(byte[] header) {
+        int last = HEADER.length - 1;
+        return header.length == HEADER.length && Arrays.equals(header, 0, last, HEADER, 0, last) && header[last] > 1;
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.exchange;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.identity.RetirementCoordinator;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Reactions;
+import org.crdt4j.replica.sync.Replies;
+import org.crdt4j.replica.sync.Synchronizer;
+
+/** Receives the messages of peers and stores their results. Guarded by the replica's lock. */
+public final class Reception {
+
+    private final ReplicaState state;
+    private final Synchronizer synchronizer;
+    private final RetirementCoordinator retirement;
+    private final RightsRequests rights;
+    private final Replies replies;
+    private final Journal journal;
+    private final Listeners listeners;
+    private final Waiters waiters;
+
+    public Reception(
+            ReplicaState state,
+            Synchronizer synchronizer,
+            RetirementCoordinator retirement,
+            RightsRequests rights,
+            Replies replies,
+            Journal journal,
+            Listeners listeners,
+            Waiters waiters) {
+        this.state = state;
+        this.synchronizer = synchronizer;
+        this.retirement = retirement;
+        this.rights = rights;
+        this.replies = replies;
+        this.journal = journal;
+        this.listeners = listeners;
+        this.waiters = waiters;
+    }
+
+    /** Receives one message, and counts it if it is refused. */
+    public Reaction receive(Incoming message) {
+        try {
+            return receiveNow(message);
+        } catch (CrdtException refusal) {
+            state.counters().refused(refusal);
+            throw refusal;
+        }
+    }
+
+    /** Receives messages up to the first refused one; throws if that is the first in the list. */
+    public List<Reaction> receiveAll(List<Incoming> messages) {
+        List<Reaction> reactions = new ArrayList<>(messages.size());
+        for (Incoming message : messages) {
+            try {
+                reactions.add(receiveNow(message));
+            } catch (CrdtException refusal) {
+                if (!reactions.isEmpty()) {
+                    return reactions; // it is refused again, and counted, when it is first in the list
+                }
+                state.counters().refused(refusal);
+                throw refusal;
+            }
+        }
+        return reactions;
+    }
+
+    private Reaction receiveNow(Incoming message) {
+        Reaction reaction = apply(message);
+        retirement.handover().takeOrPassIdentities();
+        rights.answerRequests();
+        listeners.flush();
+        waiters.wake();
+        journal.advanceIfDue(state, false);
+        return Reactions.refusing(reaction, state.counters().takeRefusedParts());
+    }
+
+    private Reaction apply(Incoming incoming) {
+        Message message = incoming.message(state);
+        Consumer<Message> store = journal.keepsNothing()
+                ? applied -> {}
+                : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
+        try {
+            Reaction reaction = applyUnderAnyIdentity(message, store);
+            retirement.renewIfRetired();
+            return reaction;
+        } finally {
+            state.visibility().publish();
+        }
+    }
+
+    private Reaction applyUnderAnyIdentity(Message message, Consumer<Message> store) {
+        try {
+            return synchronizer.receive(message, store);
+        } catch (DuplicateReplicaException duplicate) { // nothing was changed
+            retirement.leaveIdentity(duplicate);
+            return synchronizer.receive(message, store);
+        }
+    }
+}

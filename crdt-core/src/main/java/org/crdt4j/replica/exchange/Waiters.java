@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.exchange;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.write.ReplicaLock;
+
+/** The threads that wait until the replica has seen a version. Guarded by the replica's lock, which is not held while waiting. */
+public final class Waiters {
+
+    /* "over" is called when the wait ends, successfully or not */
+    private record Waiter(VersionVector wanted, Runnable over) {}
+
+    private final ReplicaState state;
+    private final ReplicaLock replicaLock;
+    private final List<Waiter> waiting = new ArrayList<>();
+
+    public Waiters(ReplicaState state, ReplicaLock replicaLock) {
+        this.state = state;
+        this.replicaLock = replicaLock;
+    }
+
+    /** Waits until a version is covered; returns whether that happened in time. Must be called without the lock. */
+    public boolean await(VersionVector wanted, Duration timeout) throws InterruptedException {
+        var latch = new CountDownLatch(1);
+        var waiter = new Waiter(wanted, latch::countDown);
+        synchronized (replicaLock.lock) {
+            if (hasSeen(wanted)) {
+                return true;
+            }
+            waiting.add(waiter);
+        }
+        boolean over = false;
+        try {
+            over = latch.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+        } finally {
+            remove(waiter);
+        }
+        synchronized (replicaLock.lock) {
+            return over && hasSeen(wanted);
+        }
+    }
+
+    /** Like {@link #await}, without blocking: the future completes on a thread of the common pool, without the lock. */
+    public CompletableFuture<Boolean> awaitAsync(VersionVector wanted, Duration timeout) {
+        var over = new CompletableFuture<Boolean>();
+        var waiter = new Waiter(wanted, () -> over.complete(true));
+        synchronized (replicaLock.lock) {
+            if (hasSeen(wanted)) {
+                return CompletableFuture.completedFuture(true);
+            }
+            waiting.add(waiter);
+        }
+        long nanos = TimeUnit.NANOSECONDS.convert(timeout);
+        CompletableFuture<Boolean> seen = over.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)
+                .thenApplyAsync(inTime -> {
+                    remove(waiter);
+                    synchronized (replicaLock.lock) {
+                        return inTime && hasSeen(wanted);
+                    }
+                });
+        var unused = seen.whenComplete((result, failure) -> {
+            if (seen.isCancelled()) {
+                remove(waiter);
+                over.complete(false); // cancels the timer
+            }
+        });
+        return seen;
+    }
+
+    private void remove(Waiter waiter) {
+        synchronized (replicaLock.lock) {
+            waiting.removeIf(each -> each == waiter);
+        }
+    }
+
+    private boolean hasSeen(VersionVector wanted) {
+        if (state.version().covers(wanted)) {
+            return true;
+        }
+        replicaLock.checkReady();
+        return false;
+    }
+
+    public int count() {
+        return waiting.size();
+    }
+
+    /** Wakes the waiters whose versions are now covered. */
+    void wake() {
+        if (!waiting.isEmpty()) {
+            VersionVector version = state.version();
+            waiting.stream().filter(waiter -> version.covers(waiter.wanted)).forEach(waiter -> waiter.over.run());
+        }
+    }
+
+    /** Wakes all waiters, since no more events will arrive. */
+    public void wakeAll() {
+        waiting.forEach(waiter -> waiter.over.run());
+    }
+}

@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.identity;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.SetChange;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
+import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
+
+/** Passes identities from replicas that end to replicas that start. The methods of {@code Succession} are specified there. Thread-safe. */
+public final class Handover {
+
+    /* Each identity that was ever handed over is an element "ID=LIVES OWNER" of an internal set: the number of replicas that have used it,
+     * and its owner. Only the owner changes the element, and gives it to one other replica. So at most one replica may use an identity at
+     * any time, without a vote and even if messages are lost:
+     *
+     * - A replica hands its identity over with its last event under it, and has another one before that event is published.
+     * - The successor uses it only when its version covers that event, and so all events of the identity. It then continues with the next
+     *   number, and with the counts of its predecessor.
+     * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
+     *   records itself as the owner before it gives that identity away.
+     * - If an owner disappears without a handover, the identity remains an entry in versions, which can be retired.
+     *
+     * An owner is named by its current identity, or by the one that it had before its first event, which no other replica ever uses. */
+
+    /** The name of the internal object that holds the identities. */
+    public static final String OBJECT = "\u0000identities";
+
+    private static final int MOST_NEWCOMERS = 100;
+    private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
+    private static final long ONE_WAIT_NANOS = 20_000_000;
+
+    private final ReplicaState state;
+    private final ReplicaLock replicaLock;
+    private final Waiters waiters;
+    private final Updates updates;
+    private final ObjLongConsumer<ReplicaId> goOnAs;
+    private final Supplier<ReplicaId> identities;
+    private final boolean takesPart;
+
+    /* identities that this replica has never used, and no other will */
+    private final Set<ReplicaId> unused = new HashSet<>();
+
+    /* the last of those, null if this replica still has its initial identity */
+    private @Nullable ReplicaId name;
+
+    /* the replicas that are waiting for an identity */
+    private final Set<ReplicaId> newcomers = new LinkedHashSet<>();
+
+    /* the parsed content of the internal set, and its clock at that time */
+    private List<Turn> read = List.of();
+    private VersionVector readAt = VersionVector.empty();
+
+    /* the number of replicas that have used the current identity before */
+    private long livesBefore;
+
+    Handover(
+            ReplicaState state,
+            ReplicaLock replicaLock,
+            Waiters waiters,
+            Updates updates,
+            ObjLongConsumer<ReplicaId> goOnAs,
+            Supplier<ReplicaId> identities,
+            boolean takesPart) {
+        this.state = state;
+        this.replicaLock = replicaLock;
+        this.waiters = waiters;
+        this.updates = updates;
+        this.goOnAs = goOnAs;
+        this.identities = identities;
+        this.takesPart = takesPart;
+    }
+
+    /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
+     * that it had joined. */
+    private record Turn(
+            ReplicaId identity,
+            long lives,
+            ReplicaId owner,
+            @Nullable ReplicaId last) {
+
+        String toText() {
+            return VersionVector.of(identity, lives).toText() + " " + owner + (last == null ? "" : " " + last);
+        }
+
+        boolean waits() {
+            return last != null;
+        }
+
+        boolean isAbout(ReplicaId replica) {
+            return owner.equals(replica) || replica.equals(last);
+        }
+
+        /* malformed elements, which a faulty member may have added, are ignored */
+        static Optional<Turn> parse(Object element) {
+            String[] parts = element instanceof String text ? text.split(" ", -1) : new String[0];
+            if (parts.length < 2 || parts.length > 3) {
+                return Optional.empty();
+            }
+            try {
+                VersionVector identity = VersionVector.parse(parts[0]);
+                ReplicaId origin = only(identity);
+                return Optional.of(new Turn(
+                        origin,
+                        identity.get(origin),
+                        only(VersionVector.parse(parts[1] + "=1")),
+                        parts.length == 2 ? null : only(VersionVector.parse(parts[2] + "=1"))));
+            } catch (CorruptDataException nonsense) {
+                return Optional.empty();
+            }
+        }
+
+        private static ReplicaId only(VersionVector vector) {
+            if (vector.size() != 1) {
+                throw new CorruptDataException("not one replica, but " + vector.size());
+            }
+            return vector.origins().get(0);
+        }
+    }
+
+    /** Gives all identities of this replica to an heir; returns whether there was any. */
+    public boolean handOver(ReplicaId heir) {
+        return replicaLock.changing(() -> {
+            List<Turn> turns = turns();
+            boolean hasNothing =
+                    state.identity().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
+            if (!takesPart || hasNothing || isMine(heir, turns)) {
+                return false;
+            }
+            ReplicaId own = state.id();
+            ReplicaId self = self();
+            updates.update(entry(), set -> {
+                for (Turn turn : turns) {
+                    if (turn.identity.equals(own)) {
+                        set.remove(turn.toText());
+                    } else if (isMine(turn.owner, turns)) {
+                        replace(set, turn, new Turn(turn.identity, turn.lives, heir, turn.waits() ? turn.last : self));
+                    }
+                }
+                set.add(new Turn(own, livesBefore + 1, heir, self).toText());
+            });
+            goOnAs.accept(identities.get(), 0);
+            livesBefore = 0;
+            name = null;
+            return true;
+        });
+    }
+
+    /** Gives an unused identity to a newcomer, now or when there is one; returns whether it got one now. */
+    public boolean passOn(ReplicaId newcomer) {
+        return replicaLock.changing(() -> {
+            boolean given = passOnNow(newcomer);
+            if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MOST_NEWCOMERS) {
+                newcomers.add(newcomer);
+            }
+            return given;
+        });
+    }
+
+    /** Stops waiting for an identity for a newcomer. */
+    public void forget(ReplicaId gone) {
+        synchronized (replicaLock.lock) {
+            newcomers.remove(gone);
+        }
+    }
+
+    private boolean isWithoutIdentity(ReplicaId newcomer) {
+        List<Turn> turns = turns();
+        return !isMine(newcomer, turns)
+                && state.received().max(newcomer) == 0
+                && turns.stream().noneMatch(turn -> turn.isAbout(newcomer));
+    }
+
+    private boolean passOnNow(ReplicaId newcomer) {
+        List<Turn> turns = turns();
+        Optional<Turn> free = turns.stream().filter(turn -> isFree(turn, turns)).findFirst();
+        if (free.isEmpty() || !isWithoutIdentity(newcomer)) {
+            return false;
+        }
+        Turn given = putDown(free.get());
+        updates.update(entry(), set -> {
+            putDown(set, turns);
+            replace(set, given, new Turn(given.identity, given.lives, newcomer, null));
+        });
+        return true;
+    }
+
+    /** After a message, passes an identity on or adopts one, if that has become possible. Callers hold the lock. */
+    public void takeOrPassIdentities() {
+        takeOver();
+        if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
+            newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));
+        }
+    }
+
+    /* records this replica as the owner of identities that it only holds through the identity of another owner */
+    private void putDown(AddWinsSet<String> set, List<Turn> turns) {
+        for (Turn turn : turns) {
+            if (isMine(turn.owner, turns) && !turn.equals(putDown(turn))) {
+                replace(set, turn, putDown(turn));
+            }
+        }
+    }
+
+    private Turn putDown(Turn turn) {
+        boolean isUsed = turn.identity.equals(state.id());
+        return new Turn(turn.identity, turn.lives, self(), isUsed ? null : turn.waits() ? turn.last : self());
+    }
+
+    private ReplicaId self() {
+        return name == null ? state.id() : name;
+    }
+
+    /* an identity that was retired in the meantime is useless */
+    private void replace(AddWinsSet<String> set, Turn before, Turn after) {
+        set.remove(before.toText());
+        if (!state.received().retirements().contains(after.identity)) {
+            set.add(after.toText());
+        }
+    }
+
+    /* adopts an identity that was given to this replica, if it has not used its own yet */
+    private void takeOver() {
+        if (!takesPart || state.identity().lastEvent() > 0) {
+            return;
+        }
+        List<Turn> turns = turns();
+        if (turns.isEmpty()) {
+            return;
+        }
+        turns.stream().filter(turn -> isFree(turn, turns)).findFirst().ifPresent(turn -> {
+            name = state.id();
+            unused.add(name);
+            goOnAs.accept(turn.identity, state.received().contiguous(turn.identity));
+            state.identity().beginLife(turn.lives);
+            livesBefore = turn.lives;
+            if (turn.waits()) {
+                updates.update(entry(), set -> putDown(set, turns));
+            }
+            replicaLock.lock.notifyAll();
+        });
+    }
+
+    /** Adopts the identity of a replica that has ended; returns whether that was safe. */
+    public boolean resume(ReplicaId identity, int life) {
+        return replicaLock.changing(() -> {
+            long last = state.received().contiguous(identity);
+            if (!takesPart
+                    || state.identity().lastEvent() > 0
+                    || state.received().max(identity) > last
+                    || state.received().retirements().contains(identity)
+                    || !state.history().early().isEmpty()
+                    || isAnyOperationPending()) {
+                return false;
+            }
+            name = state.id();
+            unused.add(name);
+            goOnAs.accept(identity, last);
+            state.identity().beginLife(life);
+            livesBefore = life;
+            return true;
+        });
+    }
+
+    private boolean isAnyOperationPending() {
+        return !state.objects().withPendingOperations().isEmpty();
+    }
+
+    /** Waits for the latest version of a peer, and briefly for an identity; returns whether the version is covered. */
+    public boolean await(Duration timeout) throws InterruptedException {
+        long start = state.settings().monotonicNanos();
+        if (!waiters.await(state.counters().peerVersion(), timeout)) {
+            return false;
+        }
+        long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.settings().monotonicNanos() - start);
+        synchronized (replicaLock.lock) {
+            for (left = Math.min(left, LONGEST_WAIT_NANOS); left > 0 && isExpecting(); left -= ONE_WAIT_NANOS) {
+                TimeUnit.NANOSECONDS.timedWait(replicaLock.lock, ONE_WAIT_NANOS);
+            }
+        }
+        return true;
+    }
+
+    private boolean isExpecting() {
+        return takesPart
+                && state.identity().lastEvent() == 0
+                && turns().stream()
+                        .anyMatch(turn ->
+                                turn.waits() && !state.received().retirements().contains(turn.identity));
+    }
+
+    /* whether this replica may use the identity or give it away */
+    private boolean isFree(Turn turn, List<Turn> turns) {
+        return !turn.identity.equals(state.id())
+                && !state.received().retirements().contains(turn.identity)
+                && isMine(turn.owner, turns)
+                && isComplete(turn.identity);
+    }
+
+    private boolean isMine(ReplicaId owner, List<Turn> turns) {
+        ReplicaId present = owner;
+        for (int steps = 0; steps <= turns.size(); steps++) {
+            if (present.equals(state.id()) || unused.contains(present)) {
+                return true;
+            }
+            ReplicaId last = present;
+            Optional<Turn> next =
+                    turns.stream().filter(turn -> turn.identity.equals(last)).findFirst();
+            if (next.isEmpty() || !isComplete(last)) {
+                return false;
+            }
+            present = next.get().owner;
+        }
+        return false;
+    }
+
+    /* Whether all events of an identity have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
+     * would be used again. */
+    private boolean isComplete(ReplicaId identity) {
+        long last = entry().clock().contiguous(identity);
+        return last > 0
+                && state.received().contiguous(identity) == last
+                && state.received().max(identity) == last
+                && !isAnyOperationPending();
+    }
+
+    private List<Turn> turns() {
+        ObjectEntry<?, ?, ?> entry = state.objects().find(OBJECT).orElse(null);
+        if (entry == null) {
+            return List.of();
+        }
+        VersionVector clock = entry.clock().vector();
+        if (!clock.equals(readAt)) {
+            readAt = clock;
+            read = entry.hold(Crdt::value) instanceof Collection<?> elements
+                    ? elements.stream()
+                            .map(Turn::parse)
+                            .flatMap(Optional::stream)
+                            .toList()
+                    : List.of();
+        }
+        return read;
+    }
+
+    private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> entry() {
+        return state.objects()
+                .find(OBJECT)
+                .map(present -> present.as(AddWinsSet.<String>type()))
+                .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
+    }
+}

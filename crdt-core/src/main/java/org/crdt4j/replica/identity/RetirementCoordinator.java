@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.identity;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.SetChange;
+import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
+import org.crdt4j.set.Elements;
+import org.crdt4j.set.GrowOnlySet;
+import org.jspecify.annotations.Nullable;
+
+/** Retires other replicas, and gives this one a new identity when it was retired or duplicated. Guarded by the replica's lock. */
+public final class RetirementCoordinator {
+
+    /* The events of an old identity keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
+     * normal answer. Only a replica that still uses a retired identity is refused. */
+
+    /* Two replicas with one identity may both detect that, and must not both take the same next one. */
+    private static final int FAR = 1 << 20;
+
+    /* Each new identity costs a snapshot, and a malicious peer can fake a duplicate in every message. */
+    private static final long PAUSE_MILLIS = 60_000;
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    private final ReplicaState state;
+    private final Updates updates;
+    private final Journal journal;
+    private final InstantSource time;
+    private final Supplier<ReplicaId> identities;
+    private final Handover handover;
+    private long pausedUntil = Long.MIN_VALUE;
+    private long lastEventAtFirst;
+    private boolean hasWarned;
+
+    /* The previous identity of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
+     * another replica may have this identity, which must be detected before the first event. */
+    private @Nullable ReplicaId predecessor;
+
+    public RetirementCoordinator(
+            ReplicaState state,
+            ReplicaLock replicaLock,
+            Waiters waiters,
+            Updates updates,
+            Journal journal,
+            InstantSource time,
+            Supplier<ReplicaId> identities) {
+        this.state = state;
+        this.updates = updates;
+        this.journal = journal;
+        this.time = time;
+        this.identities = identities;
+        this.handover =
+                new Handover(state, replicaLock, waiters, updates, this::goOnAs, identities, journal.keepsNothing());
+    }
+
+    public Handover handover() {
+        return handover;
+    }
+
+    /** Must be called after recovery, with the identity that the storage had, and whether that one is gone if it is not this one. */
+    public void opened(@Nullable ReplicaId before, boolean isGone) {
+        state.visibility().publish(); // the content of the snapshot is complete
+        lastEventAtFirst = state.identity().lastEvent();
+        renewIfRetired();
+        predecessor = isGone && !state.id().equals(before) ? before : null;
+        if (state.id().equals(before) && state.identity().openings() > 0) {
+            state.unconfirmed.begin(updates::hasSinks);
+        }
+    }
+
+    /**
+     * Takes a new identity because peers know other events of this one. Unconfirmed events move to the new identity.
+     *
+     * @throws DuplicateReplicaException the argument, if the replica has made other events since it was opened: it cannot tell which of them
+     * peers have
+     */
+    public void leaveIdentity(DuplicateReplicaException duplicate) {
+        if (state.unconfirmed.exist()) {
+            moveEvents();
+        } else if (state.identity().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
+            pausedUntil = time.millis() + PAUSE_MILLIS;
+            become(farIncarnation());
+        } else {
+            throw duplicate;
+        }
+    }
+
+    private void moveEvents() {
+        ReplicaId before = state.id();
+        state.unconfirmed.moveTo(farIncarnation());
+        journal.replaceAll(state);
+        state.counters().add(Metric.DIVERGENCES);
+        state.counters().add(Metric.IDENTITIES);
+        LOGGER.log(
+                Level.WARNING,
+                "the storage of replica {0} is an earlier state, such as a restored backup: peers know later events."
+                        + " It continues as {1} and keeps both their changes and its own",
+                before,
+                state.id());
+    }
+
+    private ReplicaId farIncarnation() {
+        ReplicaId next = nextIncarnation();
+        int further = (int) (identities.get().id() & (FAR - 1));
+        return new ReplicaId(next.id(), Math.addExact(next.incarnation(), further));
+    }
+
+    /** Retires a replica and its earlier incarnations. */
+    public void retire(ReplicaId gone) {
+        if (gone.id() == state.id().id() && gone.incarnation() >= state.id().incarnation()) {
+            throw new IllegalArgumentException(
+                    "a replica cannot retire itself: close it, and let one of those that stay retire " + gone);
+        }
+        for (ReplicaId origin : state.version().origins()) {
+            if (origin.id() == gone.id() && origin.incarnation() <= gone.incarnation()) {
+                retireOne(origin);
+            }
+        }
+    }
+
+    private void retireOne(ReplicaId origin) {
+        VersionVector version = state.version();
+        if (state.received().shortVersion().get(origin) > 0) {
+            ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry = entry();
+            var retirement = new Retirements.Retirement(
+                    origin, version.get(origin), state.id(), state.identity().lastEvent() + 1);
+            state.visibility().close(entry);
+            updates.recordForAnswers(entry, entry.crdt().add(retirement.toText()));
+        }
+    }
+
+    private ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry() {
+        return state.objects()
+                .find(Retirements.OBJECT)
+                .map(present -> present.as(GrowOnlySet.<String>type()))
+                .orElseGet(() -> state.prepare(Retirements.OBJECT, GrowOnlySet.<String>type()));
+    }
+
+    /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
+    public void followUp() {
+        VersionVector version = state.received().shortVersion();
+        warnIfMany(version.size() + state.received().retirements().size());
+        List<ReplicaId> again = version.origins().stream()
+                .filter(origin -> state.received().retirements().isOutdated(origin, state.id(), version.get(origin)))
+                .toList();
+        again.forEach(this::retireOne);
+        ReplicaId gone = predecessor;
+        VersionVector peerVersion = state.counters().peerVersion();
+        if (gone != null && !peerVersion.isEmpty() && state.version().covers(peerVersion)) {
+            predecessor = null;
+            retire(gone);
+        }
+    }
+
+    /* retired identities count too, since they stay in the objects that they changed */
+    private void warnIfMany(int identitiesSoFar) {
+        int most = state.codec().limits().maxReplicas();
+        if (!hasWarned && identitiesSoFar > most / 2) {
+            hasWarned = true;
+            LOGGER.log(
+                    Level.WARNING,
+                    "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1}."
+                            + " Raise that limit at every replica. To add fewer identities, give processes a storage,"
+                            + " or stop them with leave()",
+                    identitiesSoFar,
+                    most);
+        }
+    }
+
+    /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its
+     * final event number, which no other replica knows for certain. */
+    public void renewIfRetired() {
+        ReplicaId before = state.id();
+        if (state.received().retirements().contains(before)
+                && state.received().retirements().isCovered(before, state.version())) {
+            become(nextIncarnation());
+            retireOne(before);
+        }
+    }
+
+    private ReplicaId nextIncarnation() {
+        ReplicaId next = state.id().nextIncarnation();
+        for (ReplicaId known : state.version().origins()) {
+            if (known.id() == next.id() && known.incarnation() >= next.incarnation()) {
+                next = known.nextIncarnation();
+            }
+        }
+        return next;
+    }
+
+    private void goOnAs(ReplicaId next, long lastEvent) {
+        state.become(next, lastEvent);
+        lastEventAtFirst = lastEvent;
+    }
+
+    /* the identity is stored before any event uses it */
+    private void become(ReplicaId next) {
+        ReplicaId before = state.id();
+        long lastEvent = state.identity().lastEvent();
+        state.become(next, 0);
+        try {
+            journal.writeSnapshot(state);
+        } catch (LimitExceededException refusal) {
+            state.become(before, lastEvent);
+            throw refusal;
+        }
+        lastEventAtFirst = 0;
+        state.counters().add(Metric.IDENTITIES);
+        LOGGER.log(
+                Level.WARNING,
+                "replica {0} goes on as {1}, with all its data: it was retired, or another replica has its identity",
+                before,
+                next);
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.inspect;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.Explanation;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableEntry;
+
+/** Describes the state of objects, for debugging. Guarded by the replica's lock. */
+public final class Explanations {
+
+    private static final int MAX_VALUE_CHARACTERS = 200;
+
+    private final ReplicaState state;
+
+    public Explanations(ReplicaState state) {
+        this.state = state;
+    }
+
+    /** Describes an object; takes as long as encoding it. */
+    public Explanation of(ObjectEntry<?, ?, ?> entry) {
+        Set<String> together = new TreeSet<>(state.history()
+                .atomic()
+                .unit(entry.name(), VersionVector.empty())
+                .names());
+        together.remove(entry.name());
+        List<RuntimeException> failures = new ArrayList<>();
+        long bytes = bytes(entry, failures);
+        return new Explanation(
+                entry.name(),
+                entry.type().name(),
+                failures.isEmpty()
+                        ? text(entry)
+                        : text(entry) + " (not sent to peers, as something in it cannot be encoded: "
+                                + failures.get(0).getMessage() + ")",
+                bytes,
+                origins(entry, state.version()),
+                entry.operations().map(operations -> operations.pending()).orElse(0),
+                entry.operations().map(operations -> operations.missing()).orElse(CausalContext.empty()),
+                together);
+    }
+
+    private long bytes(ObjectEntry<?, ?, ?> entry, List<RuntimeException> failures) {
+        if (entry instanceof UnreadableEntry unreadable) {
+            return unreadable.messages().bytes();
+        }
+        long bytes = 0;
+        Iterator<Message.Row> pieces = entry.pieces(VersionVector.empty(), state.codec(), failures::add);
+        while (pieces.hasNext()) {
+            bytes += pieces.next().content().length;
+        }
+        return bytes;
+    }
+
+    private static String text(ObjectEntry<?, ?, ?> entry) {
+        if (entry instanceof UnreadableEntry unreadable) {
+            return "(" + unreadable.refusal().getMessage() + ")";
+        }
+        try {
+            Object value = entry.hold(Crdt::value);
+            String text = PrintableText.of(value);
+            return text.length() <= MAX_VALUE_CHARACTERS ? text : text.substring(0, MAX_VALUE_CHARACTERS) + "...";
+        } catch (ArithmeticException tooLarge) {
+            return "(" + tooLarge.getMessage() + ")";
+        }
+    }
+
+    private static List<Explanation.Origin> origins(ObjectEntry<?, ?, ?> entry, VersionVector version) {
+        Map<ReplicaId, Long> dots = new HashMap<>();
+        entry.forEachDot((origin, counter) -> dots.merge(origin, 1L, Long::sum));
+        List<Explanation.Origin> origins = new ArrayList<>();
+        entry.clock()
+                .vector()
+                .forEach((origin, event) -> origins.add(
+                        new Explanation.Origin(origin, event, dots.getOrDefault(origin, 0L), version.get(origin))));
+        return List.copyOf(origins);
+    }
+}

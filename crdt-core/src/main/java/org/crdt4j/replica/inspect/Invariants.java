@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.inspect;
+
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+
+/** The invariants of a replica's representation that one replica can check. */
+public final class Invariants {
+
+    private Invariants() {}
+
+    /** Returns the events that are reflected on an object, including those that a peer had seen when it dropped the object. */
+    public static DotCover reflected(ReplicaState state, String name) {
+        return state.objects()
+                .find(name)
+                .<DotCover>map(entry -> entry.floor().or(reflectedByClock(state, name)))
+                .orElse(state.received());
+    }
+
+    /** Like {@link #reflected}, without the events from dropping. */
+    public static DotCover reflectedByClock(ReplicaState state, String name) {
+        return state.objects()
+                .find(name)
+                .<DotCover>map(entry -> state.received().or(entry.clock().vector()))
+                .orElse(state.received());
+    }
+
+    public static void check(ReplicaState state) {
+        for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
+            entry.hold(crdt -> {
+                crdt.checkInvariants();
+                if (entry instanceof DottedEntry<?, ?, ?> dotted) {
+                    dotted.checkFingerprint();
+                }
+                return crdt;
+            });
+            entry.clock().vector().forEach((origin, event) -> {
+                if (state.history().index().at(origin, event) != entry) {
+                    throw new IllegalStateException(
+                            "event " + origin + ":" + event + " of " + entry.name() + " is not indexed");
+                }
+            });
+        }
+        if (state.received().contiguous(state.id()) < state.identity().lastEvent()) {
+            throw new IllegalStateException(
+                    "own events up to " + state.identity().lastEvent() + ", but the version says " + state.version());
+        }
+        VersionVector version = state.version();
+        if (!state.received()
+                .shortVersion()
+                .equals(state.received().retirements().shorten(version, version))) {
+            throw new IllegalStateException("the version " + version + " is given as "
+                    + state.received().shortVersion());
+        }
+        if (!state.received().retirements().complete(version).equals(version)) {
+            throw new IllegalStateException("the version " + version + " covers one of "
+                    + state.received().retirements() + ", and not all that was there of the retired replica");
+        }
+    }
+}

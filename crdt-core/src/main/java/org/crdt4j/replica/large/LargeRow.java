@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.large;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.message.Message;
+import org.jspecify.annotations.Nullable;
+
+/** Divides a snapshot of an object whose row is too large for a message. Creating the pieces needs no lock. */
+public final class LargeRow {
+
+    /* dots that are left out are listed as runs */
+    private static final int RUNS_PER_PIECE = 1 << 13;
+
+    private LargeRow() {}
+
+    /** Returns an iterator that does no work until the first row is requested. */
+    public static Iterator<Message.Row> later(Supplier<Iterator<Message.Row>> rows) {
+        return new Iterator<>() {
+            private @Nullable Iterator<Message.Row> begun;
+
+            @Override
+            public boolean hasNext() {
+                return begun == null || begun.hasNext();
+            }
+
+            @Override
+            public Message.Row next() {
+                Iterator<Message.Row> present = begun;
+                if (present == null) {
+                    present = rows.get();
+                    begun = present;
+                }
+                return present.next();
+            }
+        };
+    }
+
+    /** Concatenates two iterators of rows. */
+    static Iterator<Message.Row> both(Iterator<Message.Row> first, Iterator<Message.Row> second) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return first.hasNext() || second.hasNext();
+            }
+
+            @Override
+            public Message.Row next() {
+                return first.hasNext() ? first.next() : second.next();
+            }
+        };
+    }
+
+    /** Returns the pieces of a row: first the dots that it leaves out, then its content. */
+    public static <S extends DotStore<S>> Iterator<Message.Row> pieces(
+            String name,
+            CausalType<?, S, ?> type,
+            VersionVector clock,
+            CausalContext leftOut,
+            Slices<S> slices,
+            Codec codec) {
+        Deque<CausalContext> lists = new ArrayDeque<>(divided(leftOut));
+        byte[] nothing = codec.plain().encode(type.storeFormat(), type.bottomStore());
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return slices.hasNext();
+            }
+
+            @Override
+            public Message.Row next() {
+                if (!lists.isEmpty()) {
+                    return new Message.Row(name, type.name(), clock, lists.remove(), nothing);
+                }
+                Slices.Slice slice = slices.next();
+                return new Message.Row(name, type.name(), slice.clock(), CausalContext.empty(), slice.content());
+            }
+        };
+    }
+
+    private static List<CausalContext> divided(CausalContext dots) {
+        Deque<CausalContext.Builder> parts = new ArrayDeque<>();
+        int[] runs = {0};
+        dots.forEachInterval((origin, low, high) -> {
+            if (runs[0]++ % RUNS_PER_PIECE == 0) {
+                parts.add(new CausalContext.Builder());
+            }
+            parts.getLast().add(origin, low, high);
+        });
+        return parts.stream().map(CausalContext.Builder::build).toList();
+    }
+
+    /** Returns the pieces of a row without dots. */
+    public static <D extends Delta<D>> Iterator<Message.Row> pieces(
+            String name, CrdtType<?, D, ?> type, VersionVector clock, CausalContext leftOut, DeltaSplitter<D> halves) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return halves.hasNext();
+            }
+
+            @Override
+            public Message.Row next() {
+                byte[] content = halves.next();
+                return halves.hasNext()
+                        ? new Message.Row(name, type.name(), VersionVector.empty(), CausalContext.empty(), content)
+                        : new Message.Row(name, type.name(), clock, leftOut, content);
+            }
+        };
+    }
+}

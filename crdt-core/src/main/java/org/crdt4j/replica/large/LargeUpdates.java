@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.large;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.DotlessEntry;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+
+/**
+ * Stores updates of one object that are larger than a message. The storage gets the changes as the pieces of a row, and peers request them.
+ * Guarded by the replica's lock.
+ */
+public final class LargeUpdates {
+
+    private final ReplicaState state;
+    private final Journal journal;
+
+    public LargeUpdates(ReplicaState state, Journal journal) {
+        this.state = state;
+        this.journal = journal;
+    }
+
+    /**
+     * Whether an update can be stored and sent in pieces. Each piece is encoded once as a trial and then discarded.
+     *
+     * @param entry the changed object
+     * @param delta the delta of the update
+     * @param clockBefore this replica's previous event on it
+     */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean isDivisible(
+            ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
+        try {
+            Iterator<Message.Piece> pieces = pieces(entry, delta, clockBefore);
+            while (pieces.hasNext()) {
+                encode(pieces.next());
+            }
+            return true;
+        } catch (IllegalArgumentException
+                | CrdtException refusal) { // a single value that the earlier checks did not cover
+            return false;
+        }
+    }
+
+    /** Stores a recorded update. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(
+            ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
+        if (journal.keepsNothing()) {
+            return;
+        }
+        Iterator<Message.Piece> pieces = pieces(entry, delta, clockBefore);
+        while (pieces.hasNext()) {
+            journal.append(() -> encode(pieces.next()));
+        }
+    }
+
+    private byte[] encode(Message.Piece piece) {
+        return state.codec().encode(MessageFormat.INSTANCE, piece);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Iterator<Message.Piece> pieces(
+            ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
+        VersionVector before = seenBefore(entry, clockBefore);
+        return new PieceStream(
+                entry,
+                state.identity().nextAnswer(),
+                state.version(),
+                entry.floor(),
+                entry instanceof DotlessEntry<T, D, C> dotless
+                        ? dotless.piecesOf(delta, before, state.codec())
+                        : entry.pieces(before, state.codec(), null),
+                () -> null);
+    }
+
+    /* an update raises no other entry of a clock */
+    private VersionVector seenBefore(ObjectEntry<?, ?, ?> entry, long clockBefore) {
+        Map<ReplicaId, Long> entries = new HashMap<>();
+        entry.clock().vector().forEach(entries::put);
+        entries.put(state.id(), clockBefore);
+        entries.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(entries);
+    }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.large;
+
+import java.util.function.Consumer;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.RowJoin;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.jspecify.annotations.Nullable;
+
+/** Receives rows that arrive in pieces. Guarded by the replica's lock. */
+public final class PieceReceiver {
+
+    private final ReplicaState state;
+    private final UnreadableObjects unreadable;
+    private final RowJoin joins;
+
+    public PieceReceiver(ReplicaState state, UnreadableObjects unreadable, RowJoin joins) {
+        this.state = state;
+        this.unreadable = unreadable;
+        this.joins = joins;
+    }
+
+    /**
+     * Receives a piece.
+     *
+     * @param piece the piece
+     * @param header the sender's version
+     * @param store receives the messages to store
+     * @return the row's place in an answer if this piece completed the row and it was joined; otherwise null
+     */
+    @Nullable
+    public Message receive(Message.Piece piece, VersionVector header, Consumer<Message> store) {
+        try {
+            HybridTimestamp notAfter = state.settings().clock().latestAcceptable();
+            if (!state.objects().assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
+                return null;
+            }
+            if (!piece.isLast()) {
+                store.accept(piece);
+            }
+            if (state.objects().assemblies().isComplete(piece.whole())) {
+                Message.Piece last = state.objects().assemblies().last(piece.whole());
+                return join(last, header, store) ? last.closing() : null;
+            }
+        } catch (CrdtException refusal) {
+            state.counters().refused(refusal);
+        }
+        return null;
+    }
+
+    private boolean join(Message.Piece last, VersionVector header, Consumer<Message> store) {
+        boolean joined = join(last, header);
+        if (joined) {
+            store.accept(last);
+            noteRemovals(last);
+            state.counters().add(Metric.ROWS_JOINED);
+            state.visibility().publish();
+        } else {
+            state.counters().add(Metric.HOLES);
+        }
+        return joined;
+    }
+
+    private boolean join(Message.Piece last, VersionVector header) {
+        return state.objects().assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
+    }
+
+    /** Restores a stored piece; the last one was only stored when the row was joined. */
+    public void restore(Message.Piece piece, VersionVector header) {
+        state.objects().assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
+        if (piece.isLast()) {
+            if (!join(piece, header)) {
+                throw WireInput.corrupt(
+                        "a large row of '" + piece.row().name() + "' that builds on what was never stored");
+            }
+            noteRemovals(piece);
+            state.restoreLastEvent(
+                    piece.row().clock().get(state.id())); // from a local update that was larger than a message
+        }
+    }
+
+    /* as for all rows of a scan, see ScanReceiver */
+    private void noteRemovals(Message.Piece last) {
+        if (last.closing() instanceof Message.RangeRows part) {
+            state.received().emptiedBy(part.seen());
+        }
+    }
+}

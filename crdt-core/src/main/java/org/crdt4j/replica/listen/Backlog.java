@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.listen;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.RegisterChange;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects that change while their listeners are behind. It keeps the state that the listeners last received of each, and later compares that
+ * with the current state to find the changes. Guarded by the replica's lock, except for {@link #isEmpty}.
+ */
+public final class Backlog {
+
+    private final ReplicaState state;
+    private final Map<ObjectEntry<?, ?, ?>, Before> objects = new LinkedHashMap<>();
+    private volatile boolean empty = true;
+
+    /* the state of an object that its listeners last received */
+    private static final class Before {
+
+        final Differences differences;
+        boolean changed;
+        boolean changedHere = true;
+
+        Before(Differences differences) {
+            this.differences = differences;
+        }
+    }
+
+    /** Takes a snapshot of an object under the lock; the returned supplier computes the changes without it. */
+    public interface Differences {
+        Supplier<List<?>> until(ObjectEntry<?, ?, ?> now);
+    }
+
+    /**
+     * The changes of an object.
+     *
+     * @param entry the object
+     * @param local whether all of them were local
+     * @param changes computes the changes without the lock; usually there is one
+     */
+    record Difference(ObjectEntry<?, ?, ?> entry, boolean local, Supplier<List<?>> changes) {}
+
+    public Backlog(ReplicaState state) {
+        this.state = state;
+    }
+
+    boolean isEmpty() {
+        return empty;
+    }
+
+    /** Records the state of an object before it changes, unless it is already recorded. */
+    void remember(ObjectEntry<?, ?, ?> entry) {
+        objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
+        empty = false;
+    }
+
+    /** Whether a change of an object will be found by comparing. */
+    boolean takes(ObjectEntry<?, ?, ?> entry, boolean local) {
+        Before before = objects.get(entry);
+        if (before == null) {
+            return false;
+        }
+        before.changed = true;
+        before.changedHere &= local;
+        return true;
+    }
+
+    /** Returns the changes of the object that has waited longest; null if none has changed. */
+    @Nullable
+    Difference next() {
+        while (!objects.isEmpty()) {
+            Difference next = take(objects.keySet().iterator().next());
+            if (next != null) {
+                return next;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the changes of an object so far; null if there are none. */
+    @Nullable
+    Difference take(ObjectEntry<?, ?, ?> entry) {
+        Before before = objects.remove(entry);
+        empty = objects.isEmpty();
+        return before == null || !before.changed
+                ? null
+                : new Difference(entry, before.changedHere, before.differences.until(entry));
+    }
+
+    /** Takes a snapshot of an object, to compare with its later state. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
+        if (entry.crdt() instanceof ExpiringMap<?, ?> map) {
+            /* only the live object knows which entries have expired */
+            Map<?, ?> before = map.value();
+            return now -> {
+                Map<?, ?> after = now.hold(crdt -> ((ExpiringMap<?, ?>) crdt).value());
+                return () -> difference(before, after);
+            };
+        }
+        /* a separate context: the replica has already seen the events that the copy is to receive */
+        ReplicaContext surroundings =
+                ReplicaContext.of(state.id(), state.settings().clock(), () -> 0L);
+        surroundings.context().addAll(entry.clock().snapshot());
+        T before = entry.copy(surroundings).crdt();
+        return now -> {
+            D after = now.as(entry.type()).hold(Crdt::state);
+            return () -> {
+                List<C> changes = new ArrayList<>();
+                before.observe(changes::add);
+                before.join(after);
+                return changes;
+            };
+        };
+    }
+
+    private static List<?> difference(Map<?, ?> before, Map<?, ?> after) {
+        Set<Object> keys = new HashSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        RegisterChange.Collector<Object, Object> changes = new RegisterChange.Collector<>();
+        for (Object key : keys) {
+            Optional<Object> was = Optional.ofNullable(before.get(key));
+            Optional<Object> is = Optional.ofNullable(after.get(key));
+            changes.put(key, was.equals(is) ? null : new RegisterChange<>(was, is, List.of()));
+        }
+        return Optional.ofNullable(changes.change()).map(List::of).orElse(List.of());
+    }
+}

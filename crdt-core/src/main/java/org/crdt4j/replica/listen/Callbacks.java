@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.listen;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.crdt4j.replica.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/** The queues of all listeners and sinks of a replica, and the executors that call them. Thread-safe. */
+public final class Callbacks {
+
+    private final BooleanSupplier isDurable;
+    private final LongSupplier ticker;
+    private final Executor spare;
+    private final @Nullable Executor all;
+    private final AtomicReference<@Nullable Executor> network = new AtomicReference<>();
+
+    /* one queue for each push sink, so that a slow sink does not block the others; then one for all listeners */
+    private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
+    private volatile @Nullable ListenerQueue ofListeners;
+    final AtomicLong merged = new AtomicLong();
+    final AtomicLong dropped = new AtomicLong();
+    final AtomicLong failures = new AtomicLong();
+
+    public Callbacks(BooleanSupplier isDurable, LongSupplier ticker, Executor spare, @Nullable Executor all) {
+        this.isDurable = isDurable;
+        this.ticker = ticker;
+        this.spare = spare;
+        this.all = all;
+    }
+
+    /** Sets the executor for the changes from peers, until the subscription is closed. */
+    public Subscription forPeersBy(Executor executor) {
+        Executor added = task -> {
+            try {
+                executor.execute(task);
+            } catch (RejectedExecutionException closed) {
+                spare.execute(task);
+            }
+        };
+        network.set(added);
+        return () -> network.compareAndSet(added, null);
+    }
+
+    /** Returns the number of queued calls. */
+    public int waiting() {
+        return queues.stream().mapToInt(CallbackQueue::size).sum();
+    }
+
+    /** Returns how often changes were merged. */
+    public long merged() {
+        return merged.get();
+    }
+
+    /** Returns the number of items that sinks have missed. */
+    public long dropped() {
+        return dropped.get();
+    }
+
+    /** Returns how often a listener or a sink has thrown. */
+    public long failures() {
+        return failures.get();
+    }
+
+    /** Waits until the sinks have received all earlier items; returns whether they have. */
+    public boolean awaitPushes(Duration timeout) throws InterruptedException {
+        long end = ticker.getAsLong() + TimeUnit.NANOSECONDS.convert(timeout);
+        for (CallbackQueue callbacks : queues) {
+            if (callbacks != ofListeners && !callbacks.awaitCalls(Math.max(1, end - ticker.getAsLong()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Waits until the listeners have received all earlier changes, or until the timeout. */
+    public void awaitListeners(Duration timeout) {
+        CallbackQueue callbacks = ofListeners;
+        try {
+            boolean unused = callbacks == null || callbacks.awaitCalls(TimeUnit.NANOSECONDS.convert(timeout));
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits a few seconds for the calls that writers have left to the common pool, whose threads would not keep the JVM alive. */
+    public void awaitLeftCalls() {
+        ListenerQueue callbacks = ofListeners;
+        if (callbacks != null && callbacks.hasLeftCalls()) {
+            awaitListeners(Duration.ofSeconds(5));
+        }
+    }
+
+    CallbackQueue forListeners(ListenerQueue.Merged rest) {
+        ListenerQueue callbacks = new ListenerQueue(isDurable, new ForListeners(), rest);
+        ofListeners = callbacks;
+        queues.add(callbacks);
+        return callbacks;
+    }
+
+    CallbackQueue forSink() {
+        CallbackQueue callbacks = new SinkQueue(isDurable, ticker, spare, () -> network.get() != null);
+        queues.add(0, callbacks);
+        return callbacks;
+    }
+
+    void remove(CallbackQueue callbacks) {
+        queues.remove(callbacks);
+    }
+
+    /** Returns the queues that got new calls since the previous call. Callers hold the replica's lock. */
+    public List<CallbackQueue> withNewCalls() {
+        List<CallbackQueue> found = List.of();
+        for (CallbackQueue callbacks : queues) {
+            if (!callbacks.takeNewCalls()) {
+                continue;
+            }
+            if (found.isEmpty()) {
+                found = callbacks.alone;
+            } else {
+                found = new ArrayList<>(found);
+                found.add(callbacks);
+            }
+        }
+        return found;
+    }
+
+    private final class ForListeners implements ListenerQueue.Executors {
+
+        @Override
+        public @Nullable Executor instead(boolean fromPeer) {
+            return all != null || !fromPeer ? all : network.get();
+        }
+
+        @Override
+        public @Nullable Executor given() {
+            return all != null ? all : network.get();
+        }
+
+        @Override
+        public Executor spare() {
+            return spare;
+        }
+    }
+}

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.listen;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Retirements;
+import org.jspecify.annotations.Nullable;
+
+/** The listeners of single objects and of name prefixes. Guarded by the replica's lock; the callback queue calls the listeners without it. */
+public final class Listeners {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    /* An object is only observed while it has listeners. The changes of a message or an update are announced when all are applied, so
+     * that every listener sees the version that belongs to the change. */
+
+    private final ReplicaState state;
+    private final Object lock;
+    private final Callbacks calls;
+    private final Backlog backlog;
+    private final CallbackQueue callbacks;
+    private final Map<String, Audience> byName = new HashMap<>();
+    private final PrefixIndex<Recipient<ObjectChange<?>>> prefixed = new PrefixIndex<>();
+    private final List<Pending> pending = new ArrayList<>();
+    private boolean local;
+
+    /* a change that is applied, but not announced yet */
+    private record Pending(ObjectEntry<?, ?, ?> entry, Object change, boolean local) {}
+
+    /* the listeners of a name, which may not have an object yet, and the type that they expect */
+    private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
+
+    public Listeners(ReplicaState state, Object lock, Callbacks calls) {
+        this.state = state;
+        this.lock = lock;
+        this.calls = calls;
+        backlog = new Backlog(state);
+        callbacks = calls.forListeners(new Rest());
+        state.objects().observeBy(this::observe);
+        state.visibility().beforeChanges(this::changing);
+    }
+
+    /* the merged changes, which are delivered after all single ones */
+    private final class Rest implements ListenerQueue.Merged {
+
+        @Override
+        public boolean isEmpty() {
+            return backlog.isEmpty();
+        }
+
+        @Override
+        public @Nullable Runnable next() {
+            synchronized (lock) {
+                Backlog.Difference next = callbacks.size() == 0 ? backlog.next() : null;
+                return next == null ? null : callsOf(next);
+            }
+        }
+    }
+
+    /* While there is a backlog, all changes go into it, which preserves their order. */
+    private void changing(ObjectEntry<?, ?, ?> entry) {
+        if (hasListeners() && (!backlog.isEmpty() || callbacks.isFull()) && hasListeners(entry)) {
+            backlog.remember(entry);
+        }
+    }
+
+    /* for the current listeners */
+    private Runnable callsOf(Backlog.Difference difference) {
+        String name = difference.entry().name();
+        VersionVector version = state.received().shortVersion();
+        List<Recipient<? super ObjectChange<Object>>> recipients = List.copyOf(recipientsOf(difference.entry()));
+        return () -> {
+            if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "listeners of ''{0}'' do not keep up with the changes: each one receives the difference"
+                                + " since its last call (merged {1} times since this replica was opened)",
+                        name,
+                        calls.merged.get());
+            }
+            for (Object change : difference.changes().get()) {
+                ObjectChange<Object> event = new ObjectChange<>(name, change, difference.local(), version);
+                recipients.forEach(recipient -> recipient.call(event).run());
+            }
+        };
+    }
+
+    /* the result is only valid until the next subscription changes */
+    private List<? extends Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
+        List<? extends Recipient<? super ObjectChange<Object>>> named = audienceOf(entry);
+        if (prefixed.isEmpty() || Retirements.isInternal(entry.name())) {
+            return named;
+        }
+        List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(named);
+        recipients.addAll(prefixed.matching(entry.name()));
+        return recipients;
+    }
+
+    /* a new listener only receives later changes */
+    private void settle(ObjectEntry<?, ?, ?> entry) {
+        Backlog.Difference difference = backlog.take(entry);
+        if (difference != null) {
+            callbacks.add(callsOf(difference));
+        }
+    }
+
+    public void changesAreLocal(boolean areLocal) {
+        local = areLocal;
+    }
+
+    public Subscription add(
+            ObjectEntry<?, ?, ?> entry, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
+        String typeName = entry.type().name();
+        Audience audience = byName.get(entry.name());
+        if (audience != null && !audience.typeName.equals(typeName)) {
+            throw new IllegalArgumentException("'" + entry.name() + "' is listened to as a " + audience.typeName
+                    + ", not as a " + typeName + ": take another name");
+        }
+        settle(entry);
+        Recipient<ObjectChange<Object>> recipient = new Recipient<>(listener, calls.failures);
+        if (first != null) {
+            callbacks.add(recipient.call(first, entry.hold(Crdt::value)));
+        }
+        byName.computeIfAbsent(entry.name(), key -> new Audience(typeName, new ArrayList<>()))
+                .listeners
+                .add(recipient);
+        observe(entry);
+        return () -> remove(entry.name(), recipient);
+    }
+
+    /** Subscribes a listener that first receives the difference from the state that it knows. */
+    public Subscription goOn(
+            ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
+        Supplier<List<?>> changes = known.until(entry);
+        VersionVector version = state.received().shortVersion();
+        Consumer<Object> first = value -> changes.get()
+                .forEach(change -> listener.accept(new ObjectChange<>(entry.name(), change, false, version)));
+        return add(entry, first, listener);
+    }
+
+    public Subscription add(
+            String prefix,
+            @Nullable Consumer<? super Map<String, Object>> first,
+            Consumer<? super ObjectChange<?>> listener) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(listener, "listener");
+        state.objects().startingWith(prefix).forEach(this::settle);
+        Recipient<ObjectChange<?>> added = new Recipient<>(listener, calls.failures);
+        if (first != null) {
+            Map<String, Object> values = new TreeMap<>();
+            state.objects()
+                    .startingWith(prefix)
+                    .filter(ObjectEntry::isVisible)
+                    .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
+            callbacks.add(added.call(first, Collections.unmodifiableMap(values)));
+        }
+        prefixed.add(prefix, added);
+        state.objects().startingWith(prefix).forEach(this::observe);
+        return () -> removePrefixed(prefix, added);
+    }
+
+    private void removePrefixed(String prefix, Recipient<ObjectChange<?>> gone) {
+        gone.leave();
+        synchronized (lock) {
+            if (prefixed.remove(prefix, gone)) {
+                state.objects().startingWith(prefix).forEach(this::observe);
+            }
+        }
+    }
+
+    private void remove(String name, Recipient<ObjectChange<Object>> recipient) {
+        recipient.leave();
+        synchronized (lock) {
+            Audience rest = byName.get(name);
+            if (rest != null && rest.listeners.remove(recipient) && rest.listeners.isEmpty()) {
+                byName.remove(name);
+                state.objects().find(name).ifPresent(this::observe);
+            }
+        }
+    }
+
+    /** Observes an object if it has listeners. */
+    public void observe(ObjectEntry<?, ?, ?> entry) {
+        entry.crdt().observe(hasListeners(entry) ? change -> announce(entry, change) : null);
+    }
+
+    private boolean hasListeners(ObjectEntry<?, ?, ?> entry) {
+        return hasListeners() && !recipientsOf(entry).isEmpty();
+    }
+
+    private boolean hasListeners() {
+        return !byName.isEmpty() || !prefixed.isEmpty();
+    }
+
+    private List<Recipient<ObjectChange<Object>>> audienceOf(ObjectEntry<?, ?, ?> entry) {
+        Audience audience = byName.get(entry.name());
+        return audience != null && audience.typeName.equals(entry.type().name()) ? audience.listeners : List.of();
+    }
+
+    private void announce(ObjectEntry<?, ?, ?> entry, Object change) {
+        if (backlog.takes(entry, local)) {
+            callbacks.noteMerged();
+        } else {
+            pending.add(new Pending(entry, change, local));
+        }
+    }
+
+    /** Announces the changes after they were applied. */
+    public void flush() {
+        if (pending.isEmpty()) {
+            return;
+        }
+        VersionVector version = state.received().shortVersion();
+        for (Pending each : pending) {
+            ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
+            for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {
+                callbacks.add(recipient.call(event));
+            }
+        }
+        pending.clear();
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.listen;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Application code that receives calls until its subscription is closed; queued calls are then dropped. Two subscriptions of the same code
+ * are two recipients. Thread-safe.
+ */
+final class Recipient<T> {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    private final Consumer<? super T> code;
+    private final AtomicLong failures;
+    private volatile boolean gone;
+
+    /** Creates a recipient whose exceptions are added to a count. */
+    Recipient(Consumer<? super T> code, AtomicLong failures) {
+        this.code = code;
+        this.failures = failures;
+    }
+
+    void leave() {
+        gone = true;
+    }
+
+    /** Returns a call with an item. It never throws: failures are counted and logged. */
+    Runnable call(T item) {
+        return call(code, item);
+    }
+
+    /** Returns such a call of other code that belongs to the same subscription. */
+    <U> Runnable call(Consumer<? super U> other, U item) {
+        return () -> {
+            try {
+                if (!gone) {
+                    other.accept(item);
+                }
+            } catch (Throwable failure) { // other JVM languages also throw undeclared checked exceptions
+                long count = failures.incrementAndGet();
+                if (Long.bitCount(count) == 1) {
+                    LOGGER.log(Level.WARNING, "a listener or push sink threw (" + count + " times so far)", failure);
+                }
+            }
+        };
+    }
+}

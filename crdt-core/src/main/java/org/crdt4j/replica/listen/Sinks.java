@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.listen;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.crdt4j.replica.Subscription;
+
+/**
+ * Application code that receives messages or alarms. No sink waits for another, or for the listeners of objects. Thread-safe; callers that publish hold the
+ * replica's lock.
+ *
+ * @param <T> the items that a sink receives
+ */
+public final class Sinks<T> {
+
+    private record Sink<T>(Recipient<T> recipient, CallbackQueue callbacks, BooleanSupplier isPaused) {}
+
+    private final Callbacks calls;
+    private final List<Sink<T>> sinks = new CopyOnWriteArrayList<>();
+
+    public Sinks(Callbacks calls) {
+        this.calls = calls;
+    }
+
+    public Subscription add(Consumer<? super T> code) {
+        return add(code, () -> false);
+    }
+
+    /** Adds a sink that misses the items which are published while it is paused. */
+    public Subscription add(Consumer<? super T> code, BooleanSupplier isPaused) {
+        Sink<T> added = new Sink<>(new Recipient<>(code, calls.failures), calls.forSink(), isPaused);
+        sinks.add(added);
+        return () -> {
+            added.recipient.leave();
+            sinks.remove(added);
+            calls.remove(added.callbacks);
+        };
+    }
+
+    public boolean isEmpty() {
+        return sinks.isEmpty();
+    }
+
+    /** Passes an item to all sinks. */
+    public void tell(T item) {
+        for (Sink<T> sink : sinks) {
+            if (sink.callbacks.isFull()) {
+                calls.dropped.incrementAndGet();
+            } else if (!sink.isPaused.getAsBoolean()) {
+                sink.callbacks.add(sink.recipient.call(item));
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.repair;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.FutureWrites;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.write.ObjectLookup;
+import org.crdt4j.replica.write.Updates;
+
+/**
+ * Corrects writes that were made while the clock was ahead: peers refuse their times, and so all later writes too. Guarded by the replica's lock.
+ */
+public final class ClockCorrection {
+
+    /* The clock is reset to the wall clock, and each write with a refused time gets a new event with the present time. The old event must stay unchanged,
+     * since it may have reached a peer whose clock was ahead too. */
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final int MOST_WRITES_OF_AN_EVENT = 4_096;
+
+    private final String name;
+    private final ReplicaState state;
+    private final Updates updates;
+    private final ObjectLookup lookup;
+
+    /* Operations keep their times, and so do the writes of other replicas until their authors correct them. Searching after each change would be too
+     * slow, so an unsuccessful search delays the next one. */
+    private static final int LONGEST_PAUSE = 8;
+
+    /* Future writes of other replicas may arrive after the first search and advance the clock again. Not every case is logged. */
+    private static final long SILENCE_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private long silentUntil;
+    private boolean hasLogged;
+    private boolean fruitless;
+    private int pause;
+    private int checks;
+
+    /* whether there may be future writes of other replicas, and the number of retirements at the last search */
+    private boolean wasAhead;
+    private int retirements;
+
+    public ClockCorrection(String name, ReplicaState state, Updates updates, ObjectLookup lookup) {
+        this.name = name;
+        this.state = state;
+        this.updates = updates;
+        this.lookup = lookup;
+    }
+
+    /** Checks whether the wall clock was set back, and corrects writes if necessary. */
+    public void checkClock() {
+        if (++checks > pause) {
+            checks = 0;
+            fruitless = false;
+        }
+        state.settings().clock().notice();
+        correct();
+        takeOver();
+    }
+
+    /** Corrects writes if an update has detected that the clock is ahead. */
+    public void correct() {
+        HybridClock clock = state.settings().clock();
+        if (!clock.isAhead() || fruitless) {
+            return;
+        }
+        HybridTimestamp latest = clock.latestAcceptable();
+        Duration ahead = clock.goBack();
+        wasAhead = true;
+        long writes = correctAll(latest);
+        fruitless = writes == 0;
+        pause = fruitless ? Math.min(LONGEST_PAUSE, 2 * pause + 1) : 0;
+        if (writes > 0 && isLogDue()) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "replica {0}: the clock was set back by {1} s. Peers refuse times so far ahead, so {2} writes of"
+                            + " that time got the present time; nothing is lost. If the clock was right before, set it"
+                            + " right again",
+                    name,
+                    ahead.toSeconds(),
+                    writes);
+        }
+    }
+
+    /* a retired replica does not correct its own writes */
+    private void takeOver() {
+        if (!wasAhead || state.received().retirements().size() == retirements) {
+            return;
+        }
+        retirements = state.received().retirements().size();
+        long writes = correctAll(state.settings().clock().latestAcceptable());
+        if (writes > 0) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "replica {0}: {1} writes of retired replicas, whose clocks were ahead, got the present time",
+                    name,
+                    writes);
+        }
+    }
+
+    private long correctAll(HybridTimestamp latest) {
+        state.history().recent().clear(); // peers would refuse them again
+        long writes = 0;
+        for (ObjectEntry<?, ?, ?> entry : List.copyOf(state.objects().all())) {
+            writes += correct(entry, latest);
+        }
+        return writes;
+    }
+
+    private boolean isMine(ReplicaId author) {
+        return author.id() == state.id().id() || state.received().retirements().isBy(author, state.id());
+    }
+
+    private boolean isLogDue() {
+        long now = state.settings().monotonicNanos();
+        boolean isDue = !hasLogged || now - silentUntil > 0;
+        hasLogged = true;
+        silentUntil = now + SILENCE_NANOS;
+        return isDue;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(
+            ObjectEntry<T, D, C> entry, HybridTimestamp latest) {
+        long writes = 0;
+        int most = MOST_WRITES_OF_AN_EVENT;
+        while (entry.hold(
+                crdt -> crdt instanceof CausalCrdt<?, ?> causal && FutureWrites.exist(causal, latest, this::isMine))) {
+            try {
+                writes += correct(entry, latest, most);
+            } catch (LimitExceededException tooLarge) { // nothing was changed
+                if (most == 1) {
+                    throw tooLarge;
+                }
+                most /= 2;
+            }
+        }
+        return writes;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(
+            ObjectEntry<T, D, C> entry, HybridTimestamp latest, int most) {
+        List<Integer> writes = new ArrayList<>();
+        updates.update(
+                lookup.begin(),
+                draft -> draft.update(
+                        entry.name(),
+                        entry.type(),
+                        crdt -> writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, this::isMine))));
+        return writes.get(0);
+    }
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.rights;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.counter.Rights;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.SetChange;
+import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
+import org.crdt4j.set.AddWinsSet;
+
+/** Requests rights of bounded counters from other replicas, and transfers rights on request. */
+public final class RightsRequests {
+
+    /* A request is an element of an internal set, so it spreads like any other change, even through replicas that do not know requests. It
+     * names the one replica that should answer, so that the rights are not given twice. That replica transfers what it has, up to the
+     * amount, and removes the request. The requester removes unanswered requests and then asks other replicas. An expired request is
+     * ignored: its author may have ended, and the rights would be lost. */
+
+    /** The name of the internal object that holds the requests. */
+    public static final String OBJECT = "\u0000rights";
+
+    private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
+    private static final int FEWEST_ROUNDS = 4;
+
+    private final ReplicaState state;
+    private final ReplicaLock replicaLock;
+    private final Updates updates;
+    private final InstantSource time;
+    private final List<Waiter> waiting = new ArrayList<>();
+
+    /* the clock of the set when all requests were last answered */
+    private VersionVector readAt = VersionVector.empty();
+
+    public RightsRequests(ReplicaState state, ReplicaLock replicaLock, Updates updates, InstantSource time) {
+        this.state = state;
+        this.replicaLock = replicaLock;
+        this.updates = updates;
+        this.time = time;
+    }
+
+    private record Waiter(String counter, BigInteger amount, List<Request> requests, CountDownLatch enough) {}
+
+    /* until: the deadline for an answer, in milliseconds by the taker's clock */
+    private record Request(ReplicaId giver, ReplicaId taker, long amount, long until, String counter) {
+
+        String toText() {
+            return giver + " " + taker + " " + amount + " " + until + " " + counter;
+        }
+
+        /* other elements are ignored: a later release may add new kinds */
+        static Optional<Request> parse(Object element) {
+            String[] parts = element instanceof String text ? text.split(" ", 5) : new String[0];
+            if (parts.length < 5) {
+                return Optional.empty();
+            }
+            try {
+                long amount = Long.parseLong(parts[2]);
+                Request request =
+                        new Request(replica(parts[0]), replica(parts[1]), amount, Long.parseLong(parts[3]), parts[4]);
+                return amount > 0 && !request.giver.equals(request.taker) ? Optional.of(request) : Optional.empty();
+            } catch (CorruptDataException | NumberFormatException nonsense) {
+                return Optional.empty();
+            }
+        }
+
+        private static ReplicaId replica(String text) {
+            VersionVector vector = VersionVector.parse(text + "=1");
+            if (vector.size() != 1) {
+                throw new CorruptDataException("not one replica: " + text);
+            }
+            return vector.origins().get(0);
+        }
+    }
+
+    /** Requests rights until this replica has the given amount; returns whether it has. Must be called without the lock. */
+    public boolean request(String counter, BigInteger amount, Duration timeout) throws InterruptedException {
+        long left = TimeUnit.NANOSECONDS.convert(timeout);
+        long round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / FEWEST_ROUNDS));
+        Set<ReplicaId> silent = new HashSet<>();
+        while (true) {
+            long patience = Math.min(round, left);
+            Optional<Waiter> asked = replicaLock.changing(() -> ask(counter, amount, patience, silent));
+            if (asked.isEmpty()) {
+                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
+            }
+            boolean enough;
+            try {
+                enough = asked.get().enough.await(patience, TimeUnit.NANOSECONDS);
+            } finally {
+                replicaLock.changing(() -> withdraw(asked.get(), silent));
+            }
+            left -= patience;
+            if (enough || left <= 0) {
+                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
+            }
+        }
+    }
+
+    /* Returns no waiter if this replica has enough rights, or if all replicas together have too few. */
+    private Optional<Waiter> ask(String counter, BigInteger amount, long nanos, Set<ReplicaId> silent) {
+        BigInteger lacking = amount.subtract(own(counter));
+        Map<ReplicaId, BigInteger> rights = counter(counter)
+                .map(entry -> entry.hold(BoundedCounter::rights))
+                .orElse(Map.of());
+        BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        if (nanos <= 0 || lacking.signum() <= 0 || all.compareTo(amount) < 0) {
+            return Optional.empty();
+        }
+        List<ReplicaId> givers = rights.entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().signum() > 0 && !entry.getKey().equals(state.id()))
+                .sorted(Map.Entry.<ReplicaId, BigInteger>comparingByValue(Comparator.reverseOrder())
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (silent.containsAll(givers)) {
+            silent.clear();
+        }
+        long until = time.millis() + TimeUnit.NANOSECONDS.toMillis(nanos);
+        List<Request> requests = new ArrayList<>();
+        for (ReplicaId giver : givers) {
+            BigInteger part = lacking.min(rights.get(giver));
+            if (part.signum() > 0 && !silent.contains(giver)) {
+                requests.add(new Request(giver, state.id(), part.longValueExact(), until, counter));
+                lacking = lacking.subtract(part);
+            }
+        }
+        Waiter waiter = new Waiter(counter, amount, requests, new CountDownLatch(1));
+        updates.update(requests(), set -> requests.forEach(request -> set.add(request.toText())));
+        waiting.add(waiter);
+        return Optional.of(waiter);
+    }
+
+    private boolean withdraw(Waiter waiter, Set<ReplicaId> silent) {
+        waiting.removeIf(each -> each == waiter);
+        Set<?> open = elements();
+        List<Request> unanswered = waiter.requests.stream()
+                .filter(request -> open.contains(request.toText()))
+                .toList();
+        if (!unanswered.isEmpty()) {
+            unanswered.forEach(request -> silent.add(request.giver));
+            updates.update(requests(), set -> unanswered.forEach(request -> set.remove(request.toText())));
+        }
+        return unanswered.isEmpty();
+    }
+
+    /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. Callers hold the lock. */
+    public void answerRequests() {
+        ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
+        if (entry != null && !entry.clock().vector().equals(readAt)) {
+            for (Object element : elements()) {
+                Request.parse(element)
+                        .filter(request -> request.giver.equals(state.id()))
+                        .ifPresent(this::answer);
+            }
+            readAt = entry.clock().vector();
+        }
+        for (Waiter waiter : waiting) {
+            if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
+                waiter.enough.countDown();
+            }
+        }
+    }
+
+    private void answer(Request request) {
+        BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
+        boolean isLate = time.millis() - HybridClock.DEFAULT_MAX_SKEW.toMillis() > request.until;
+        if (given.signum() <= 0 || isLate || state.received().retirements().contains(request.taker)) {
+            return;
+        }
+        counter(request.counter)
+                .ifPresent(
+                        entry -> updates.update(entry, crdt -> crdt.transfer(given.longValueExact(), request.taker)));
+        updates.update(requests(), set -> set.remove(request.toText()));
+    }
+
+    private BigInteger own(String counter) {
+        return counter(counter)
+                .map(entry -> entry.hold(BoundedCounter::ownRights))
+                .orElse(BigInteger.ZERO);
+    }
+
+    private Optional<ObjectEntry<BoundedCounter, Rights, ValueChange<BigInteger>>> counter(String name) {
+        return state.objects()
+                .find(name)
+                .filter(entry -> entry.type().equals(BoundedCounter.type()))
+                .map(entry -> entry.as(BoundedCounter.type()));
+    }
+
+    private Set<?> elements() {
+        return state.objects()
+                .find(OBJECT)
+                .map(entry -> entry.hold(Crdt::value))
+                .filter(Collection.class::isInstance)
+                .map(elements -> new HashSet<Object>((Collection<?>) elements))
+                .orElseGet(HashSet::new);
+    }
+
+    private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> requests() {
+        return state.objects()
+                .find(OBJECT)
+                .map(present -> present.as(AddWinsSet.<String>type()))
+                .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
+    }
+}

@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.Iterator;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Decoded;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.replica.large.LargeRow;
+import org.crdt4j.replica.large.Slices;
+import org.crdt4j.replica.message.DotSummary;
+import org.crdt4j.replica.message.Fingerprint;
+import org.crdt4j.replica.message.Message;
+import org.jspecify.annotations.Nullable;
+
+/** An object of a causal type. */
+public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
+        extends ObjectEntry<T, Causal<S>, C> {
+
+    /* null until a row needs it: small objects are sent whole */
+    private @Nullable RemovalLog removals;
+
+    /* null if the object is small */
+    private @Nullable CountedVersion<S> counted;
+
+    DottedEntry(String name, CausalType<T, S, C> type, ReplicaContext context) {
+        this(name, type, type.create(context), context);
+    }
+
+    private DottedEntry(String name, CausalType<T, S, C> type, T crdt, ReplicaContext context) {
+        super(name, type, crdt, context);
+    }
+
+    /* not stored in a second field, since there may be a million entries */
+    private CausalType<T, S, C> causalType() {
+        return (CausalType<T, S, C>) type();
+    }
+
+    private S frozenStore() {
+        return hold(CausalCrdt::frozenStore);
+    }
+
+    @Override
+    public Message.Row row(VersionVector peerSaw, Codec codec) {
+        S store = frozenStore();
+        CausalContext leftOut = CausalContext.empty();
+        if (!peerSaw.isEmpty() && isLarge(store)) {
+            S unseen = store.since(peerSaw);
+            leftOut = leftOut(unseen, peerSaw);
+            store = unseen;
+        }
+        return row(clock().vector(), leftOut, store, codec);
+    }
+
+    private Message.Row row(VersionVector clock, CausalContext leftOut, S store, Codec codec) {
+        return new Message.Row(
+                name(),
+                type().name(),
+                clock,
+                leftOut,
+                codec.plain().encode(causalType().storeFormat(), store));
+    }
+
+    @Override
+    public Supplier<Message.Row> frozenRow(Codec codec) {
+        S store = frozenStore();
+        VersionVector clock = clock().vector();
+        return () -> row(clock, CausalContext.empty(), store, codec);
+    }
+
+    /* all that the peer has seen, minus later removals; if these are no longer known, the remaining dots */
+    private CausalContext leftOut(S unseen, VersionVector peerSaw) {
+        CausalContext known = leftOutByRemovals(peerSaw);
+        return known == null ? crdt().leftOut(unseen) : known;
+    }
+
+    /* returns null if the removals are unknown; they are recorded from now on */
+    private @Nullable CausalContext leftOutByRemovals(VersionVector peerSaw) {
+        if (removals != null && removals.isCompleteFor(peerSaw) && peerSaw.covers(floor())) {
+            return CausalContext.of(clock().vector().meet(peerSaw)).minus(removals.removedAfter(peerSaw));
+        }
+        if (removals == null) {
+            removals = new RemovalLog(reflected());
+        }
+        return null;
+    }
+
+    @Override
+    public boolean isTooLarge(VersionVector peerSaw) {
+        return isNewTo(peerSaw) && DotLimit.isExceeded(batchLimits().partDots(), this::forEachDot);
+    }
+
+    private boolean isNewTo(VersionVector peerSaw) {
+        return peerSaw.meet(clock().vector()).isEmpty();
+    }
+
+    @Override
+    public Iterator<Message.Row> pieces(VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+        S store = frozenStore();
+        VersionVector reflected = clock().vector();
+        boolean isNew = isNewTo(peerSaw);
+        CausalContext known = isNew ? CausalContext.empty() : leftOutByRemovals(peerSaw);
+        return LargeRow.later(() -> {
+            S unseen = isNew ? store : store.since(peerSaw);
+            CausalContext leftOut =
+                    known != null ? known : CausalContext.of(store).minus(CausalContext.of(unseen));
+            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, batchLimits(), lost);
+            return LargeRow.pieces(name(), causalType(), reflected, leftOut, slices, codec);
+        });
+    }
+
+    @Override
+    public void noteRemovals(Causal<S> delta, ReplicaId maker, long event) {
+        if (removals != null) {
+            removals.add(maker, event, delta.context().minus(CausalContext.of(delta.store())));
+        }
+    }
+
+    @Override
+    public void noteRemovals(Message.Row row, Causal<S> content, VersionVector before, DotCover senderSaw) {
+        RemovalLog log = removals;
+        if (log == null) {
+            return;
+        }
+        CausalContext removed =
+                CausalContext.of(row.clock()).minus(row.leftOut()).minus(CausalContext.of(content.store()));
+        int[] runs = {0};
+        removed.forEachInterval((origin, low, high) -> runs[0]++);
+        /* the sender has dropped the object in the meantime, so its clock does not cover all its removals */
+        boolean isIncomplete = before.origins().stream()
+                .anyMatch(origin ->
+                        before.get(origin) > row.clock().get(origin) && senderSaw.covers(origin, before.get(origin)));
+        if (isIncomplete || runs[0] > RemovalLog.MOST / 2) {
+            removals = null;
+            return;
+        }
+        row.clock().forEach((maker, event) -> {
+            if (event > before.get(maker)) {
+                log.add(maker, event, removed);
+            }
+        });
+    }
+
+    @Override
+    void compact(VersionVector stable) {
+        removals = null;
+        super.compact(stable);
+    }
+
+    @Override
+    public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
+        return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits().listedRuns(), this::forEachDot);
+    }
+
+    @Override
+    public ObjectEntry<T, Causal<S>, C> copy(ReplicaContext context) {
+        return with(frozenStore(), context);
+    }
+
+    @Override
+    public Object content() {
+        return frozenStore();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public ObjectEntry<T, Causal<S>, C> with(Object content, ReplicaContext context) {
+        T copied = causalType().over(context, (S) content);
+        return new DottedEntry<>(name(), causalType(), copied, context);
+    }
+
+    /* only the live map knows which entries have expired */
+    @Override
+    public boolean canBeCopied() {
+        return !(crdt() instanceof ExpiringMap<?, ?>);
+    }
+
+    /* it reads the identity whenever it creates a dot */
+    @Override
+    public void renew(ReplicaContext context) {}
+
+    @Override
+    public void forEachDot(DotConsumer action) {
+        frozenStore().forEachDot(action);
+    }
+
+    private boolean isLarge(S store) {
+        return DotLimit.isExceeded(batchLimits().wholeDots(), store::forEachDot);
+    }
+
+    /* the visible dots come first, since they need no snapshot */
+    @Override
+    public boolean isRowCostly(int dots) {
+        return DotLimit.isExceeded(dots, this::forEachVisibleDot) || DotLimit.isExceeded(dots, this::forEachDot);
+    }
+
+    @Override
+    byte[] noContent(Codec codec) {
+        return codec.encode(causalType().storeFormat(), causalType().bottomStore());
+    }
+
+    @Override
+    public Decoded<Causal<S>> decode(Message.Row row, Codec codec, HybridTimestamp notAfter) {
+        Decoded<S> decoded = codec.decode(causalType().storeFormat(), row.content(), notAfter);
+        decoded.value().forEachDot((DotConsumer.OfRuns) (origin, low, high) -> {
+            if (!row.clock().covers(origin, high)) {
+                throw new CorruptDataException("dot " + origin + ":" + high + " of " + name() + " is not in its clock");
+            }
+        });
+        return new Decoded<>(new Causal<>(decoded.value(), CausalContext.of(row.clock())), decoded.latestTimestamp());
+    }
+
+    @Override
+    public boolean join(Message.Row row, Causal<S> content, DotCover senderSaw) {
+        CausalContext leftOut = row.leftOut();
+        if (!leftOut.isEmpty() && leftOut.covers(clock().snapshot())) {
+            /* the row leaves out all that was seen here: nothing can have been removed */
+            return crdt().join(new Causal<>(content.store().addition(), content.context()), DotCover.NONE);
+        }
+        return crdt().join(content, leftOut.isEmpty() ? senderSaw : senderSaw.without(leftOut));
+    }
+
+    @Override
+    void joinContent(Causal<S> content) {
+        content.joinContentInto(crdt());
+    }
+
+    @Override
+    public boolean joinAbsence(VersionVector senderSaw) {
+        removals = null;
+        return crdt().join(causalType().bottom(), senderSaw);
+    }
+
+    @Override
+    public Causal<S> unite(ObjectEntry<T, Causal<S>, C> theirs) {
+        return crdt().unite(theirs.crdt().frozenStore());
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return crdt().isEmpty();
+    }
+
+    @Override
+    public Fingerprint visibleFingerprint(long secret) {
+        /* readers may continue: only the counting thread changes the store, and a reader at most freezes it too */
+        CountedVersion<S> now = CountedVersion.of(crdt(), name(), secret, counted);
+        boolean isLarge = counted == null ? now.isWorthKeeping() : !now.store().isEmpty();
+        counted = isLarge ? now : null;
+        return now.fingerprint();
+    }
+
+    /** Checks that the fingerprint which follows from the changes is that of the whole object. */
+    public void checkFingerprint() {
+        CountedVersion<S> known = counted;
+        if (known != null
+                && !CountedVersion.of(crdt(), name(), known.secret(), known)
+                        .fingerprint()
+                        .equals(CountedVersion.of(crdt(), name(), known.secret(), null)
+                                .fingerprint())) {
+            throw new IllegalStateException("the fingerprint of " + name() + " does not follow from its changes");
+        }
+    }
+
+    @Override
+    public void forEachVisibleDot(DotConsumer action) {
+        crdt().forEachVisibleDot(action);
+    }
+
+    @Override
+    public CausalContext contextOf(Causal<S> delta) {
+        return delta.context();
+    }
+
+    @Override
+    public Causal<S> delete() {
+        return crdt().removeAll();
+    }
+
+    @Override
+    public Causal<S> withdraw(Causal<S> delta, ReplicaId self, long first) {
+        crdt().join(causalType().bottom(), (origin, counter) -> counter >= first && origin.equals(self));
+        return new Causal<>(delta.store().withdrawn(), delta.context());
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Tracks which objects are empty, and since when. */
+final class EmptyObjects {
+
+    /* later than any time */
+    private static final long NOT_ASKED = Long.MAX_VALUE;
+
+    private final Map<ObjectEntry<?, ?, ?>, Long> since = new HashMap<>();
+    private final NavigableMap<Long, Set<ObjectEntry<?, ?, ?>>> byTime = new TreeMap<>();
+
+    /** Checks whether an object is empty after a change, and restarts its retention. */
+    void changed(ObjectEntry<?, ?, ?> entry) {
+        forget(entry);
+        compacted(entry);
+    }
+
+    /** Checks whether an object is empty after a compaction, which does not change its value. */
+    void compacted(ObjectEntry<?, ?, ?> entry) {
+        if (entry.isEmpty() && !since.containsKey(entry)) {
+            put(entry, NOT_ASKED);
+        }
+    }
+
+    private void put(ObjectEntry<?, ?, ?> entry, long start) {
+        since.put(entry, start);
+        byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
+    }
+
+    void forget(ObjectEntry<?, ?, ?> entry) {
+        Long start = since.remove(entry);
+        if (start != null) {
+            byTime.computeIfPresent(
+                    start, (time, entries) -> entries.remove(entry) && entries.isEmpty() ? null : entries);
+        }
+    }
+
+    /** Returns the objects that have been empty for this long, counted from the first call that found them empty. Visits no others. */
+    List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
+        Set<ObjectEntry<?, ?, ?>> found = byTime.remove(NOT_ASKED);
+        if (found != null) {
+            found.forEach(entry -> put(entry, nowMillis));
+        }
+        return byTime.entrySet().stream()
+                .takeWhile(empty -> nowMillis - empty.getKey() >= millis)
+                .flatMap(empty -> empty.getValue().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.message.Fingerprint;
+
+/** The fingerprints by which replicas compare their objects. Guarded by the replica's lock. */
+public final class Fingerprints {
+
+    private final ReplicaSettings settings;
+    private final SortedObjects objects;
+    private final EmptyObjects empty;
+    private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>();
+    private Fingerprint visible = Fingerprint.ZERO;
+
+    Fingerprints(ReplicaSettings settings, SortedObjects objects, EmptyObjects empty) {
+        this.settings = settings;
+        this.objects = objects;
+        this.empty = empty;
+    }
+
+    /** Must be called after every change of an object. */
+    void changed(ObjectEntry<?, ?, ?> entry) {
+        if (entry.markChanged()) {
+            changed.add(entry);
+        }
+    }
+
+    /** Sets the fingerprint of an object that has just arrived, so that it need not be computed. */
+    public void count(ObjectEntry<?, ?, ?> entry, Fingerprint fingerprint) {
+        visible = visible.plus(entry.count(fingerprint));
+    }
+
+    /** Removes an object that is being replaced. */
+    void forget(ObjectEntry<?, ?, ?> entry) {
+        count(entry, Fingerprint.ZERO);
+    }
+
+    /** Visits the changed objects, so that it is known which ones are visible and which are empty. */
+    void recount() {
+        for (ObjectEntry<?, ?, ?> entry : changed) {
+            if (!entry.isCounted()) {
+                visible = visible.plus(entry.recount(settings.secret()));
+                empty.changed(entry);
+            }
+        }
+        changed.clear();
+    }
+
+    /** Returns the fingerprint of all visible content: equal at equal versions, regardless of compaction and dropped objects. */
+    public Fingerprint ofVisible() {
+        recount();
+        return visible;
+    }
+
+    /** Returns the fingerprint of the encoded content of a range of names. Takes as long as encoding it. */
+    public Fingerprint ofContent(String low, String high) {
+        Fingerprint sum = Fingerprint.ZERO;
+        for (ObjectEntry<?, ?, ?> entry : objects.between(low, high)) {
+            if (entry.isUsed()) {
+                byte[] content =
+                        entry.row(VersionVector.empty(), settings.codec()).content();
+                sum = sum.plus(Fingerprint.of(settings.secret(), Fingerprint.hashName(entry.name()), content));
+            }
+        }
+        return sum;
+    }
+
+    /** Returns the fingerprint of the visible content and the clocks in a range. If it equals the peer's, nothing has to be sent. */
+    public Fingerprint ofRange(String low, String high) {
+        return objects.between(low, high).stream()
+                .map(entry -> entry.fingerprint(settings.secret()))
+                .reduce(Fingerprint.ZERO, Fingerprint::plus);
+    }
+}

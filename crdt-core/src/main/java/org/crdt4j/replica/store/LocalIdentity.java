@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.message.Message;
+
+/** The identity of a replica, and the numbers that it gives to its events and answers. Guarded by the replica's lock, except for {@link #id}. */
+public final class LocalIdentity {
+
+    private static final int ANSWER_BITS = 32;
+
+    private volatile ReplicaId id;
+    private long lastEvent;
+    private long openings;
+    private long answersMade;
+    private boolean updating;
+
+    LocalIdentity(ReplicaId id) {
+        this.id = id;
+    }
+
+    public ReplicaId id() {
+        return id;
+    }
+
+    /** Switches to another identity, whose events so far end at a number. */
+    void become(ReplicaId next, long lastEventOfIt) {
+        id = next;
+        lastEvent = lastEventOfIt;
+    }
+
+    public long lastEvent() {
+        return lastEvent;
+    }
+
+    /** Whether the calling thread is inside an update. */
+    public boolean isUpdating() {
+        return updating;
+    }
+
+    public void setUpdating(boolean isUpdating) {
+        updating = isUpdating;
+    }
+
+    /** Allocates an event number for a change that has created no dot. */
+    public long nextEvent() {
+        lastEvent = Math.addExact(lastEvent, 1);
+        return lastEvent;
+    }
+
+    /** Allocates event numbers for a mutator of an object; returns the first. */
+    long nextEvents(MutableCausalContext objectClock, int count) {
+        if (!updating) {
+            throw new IllegalStateException(
+                    "an object can only be read here: change it by a handle's methods, or within its update(...)");
+        }
+        lastEvent = Math.addExact(lastEvent, count);
+        objectClock.fill(id, lastEvent);
+        return lastEvent - count + 1;
+    }
+
+    /** Releases event numbers that were never published. */
+    public void forgetEventsAfter(long event) {
+        lastEvent = event;
+    }
+
+    /** Continues after a stored event. */
+    void restoreEvent(long event) {
+        lastEvent = Math.max(lastEvent, event);
+    }
+
+    /** Returns how often the storage was opened before. */
+    public long openings() {
+        return openings;
+    }
+
+    /** Continues after a stored number of openings. */
+    void restoreOpenings(long stored) {
+        openings = Math.max(openings, stored);
+    }
+
+    /** Records a new opening, so that its answers are not confused with those of the previous one. */
+    public void reopen() {
+        openings++;
+    }
+
+    /** Records how many replicas have used this identity before, for the same reason. */
+    public void beginLife(long livesBefore) {
+        openings = livesBefore;
+    }
+
+    /** Returns a unique id for an answer. */
+    public Message.AnswerId nextAnswer() {
+        return new Message.AnswerId(id, (openings << ANSWER_BITS) + ++answersMade);
+    }
+}

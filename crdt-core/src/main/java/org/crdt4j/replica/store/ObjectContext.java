@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.replica.message.BatchLimits;
+import org.jspecify.annotations.Nullable;
+
+/** The context of one object: its dots are the replica's events, and all events that the replica has received count as seen. */
+public class ObjectContext implements ReplicaContext {
+
+    /* An object's clock is dropped with it, and a recreated object gets a new one. That clock is correct but incomplete: it covers the removing
+     * events but not the removed ones, which could arrive late and count as new. The replica that dropped the object is safe, since its version
+     * covers them. A replica that receives the object from there is not. So it keeps the sender's floor with the object until its own version
+     * covers that floor. */
+
+    private final ReplicaState state;
+    private final MutableCausalContext objectClock;
+
+    /* null if the version covers it */
+    private @Nullable VersionVector floor;
+
+    public ObjectContext(ReplicaState state, MutableCausalContext objectClock) {
+        this.state = state;
+        this.objectClock = objectClock;
+    }
+
+    /** Returns a context that reflects the same events as an object. */
+    static ObjectContext copyOf(ReplicaState state, ObjectEntry<?, ?, ?> entry) {
+        ObjectContext copy =
+                new ObjectContext(state, new MutableCausalContext(entry.clock().snapshot()));
+        copy.raiseFloor(entry.floor());
+        return copy;
+    }
+
+    @Override
+    public ReplicaId replica() {
+        return state.id();
+    }
+
+    @Override
+    public MutableCausalContext context() {
+        return objectClock;
+    }
+
+    @Override
+    public DotCover seen() {
+        DotCover seen = state.settings().rules().receiverSaw(objectClock, state.received());
+        VersionVector uncovered = floor;
+        return uncovered == null ? seen : uncovered.or(seen);
+    }
+
+    final BatchLimits batchLimits() {
+        return state.settings().batchLimits();
+    }
+
+    /** Returns the events that are reflected on the object although neither its clock nor the version covers them; usually empty. */
+    final VersionVector floor() {
+        if (floor != null && state.version().covers(floor)) {
+            floor = null;
+        }
+        return floor == null ? VersionVector.empty() : floor;
+    }
+
+    /** Returns all events that are reflected on the object: its clock, the received events and the floor. */
+    final VersionVector reflected() {
+        return state.version().join(objectClock.vector()).join(floor());
+    }
+
+    /** Records that all events up to a version are reflected on the object. */
+    public final void raiseFloor(VersionVector reflected) {
+        if (!state.version().covers(reflected)) {
+            floor = floor == null || reflected.covers(floor) ? reflected : floor.join(reflected);
+        }
+    }
+
+    @Override
+    public void admit(Object value) {
+        state.valueChecks.check(value);
+    }
+
+    @Override
+    public long nextEvent() {
+        return state.identity().nextEvents(objectClock, 1);
+    }
+
+    @Override
+    public long nextEvents(int count) {
+        return state.identity().nextEvents(objectClock, count);
+    }
+
+    @Override
+    public HybridTimestamp nextTimestamp(HybridTimestamp after) {
+        return state.settings().clock().nextAfter(after);
+    }
+
+    @Override
+    public long nextTime(long after) {
+        return state.settings().clock().nextAfter(after);
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return state.settings().monotonicNanos();
+    }
+}

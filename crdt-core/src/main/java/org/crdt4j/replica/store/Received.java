@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.jspecify.annotations.Nullable;
+
+/** The events that are reflected on every object. The part without gaps is the version, which is also cached in its short form. Not thread-safe. */
+public final class Received implements DotCover {
+
+    /* An event raises one entry of the version. The entries left out of the short form still follow from the others, so only that entry is updated,
+     * in constant time for any number of retired replicas. The short form is only recomputed for a retirement that is new or not covered yet. */
+
+    private MutableCausalContext events = new MutableCausalContext();
+    private final Retirements retirements = new Retirements();
+
+    /* covers the events of the objects that were dropped */
+    private VersionVector floor = VersionVector.empty();
+
+    /* the origins with an event beyond the version */
+    private final Set<ReplicaId> gaps = new HashSet<>();
+
+    /* the versions of peers whose lack of content caused its removal here; no event on the objects records these removals */
+    private VersionVector emptiedBy = VersionVector.empty();
+
+    /* null if it has to be recomputed */
+    private @Nullable VersionVector version;
+
+    private VersionVector shortVersion = VersionVector.empty();
+
+    /* the origins whose entries were raised since the short version was computed, while it is steady */
+    private final Set<ReplicaId> raised = new HashSet<>();
+    private @Nullable ReplicaId raisedLast;
+    private int shortenedBy;
+
+    /* whether the short version stays correct when events are added: all entries that it leaves out follow from the others */
+    private boolean isSteady;
+
+    Received() {}
+
+    public Retirements retirements() {
+        return retirements;
+    }
+
+    /** Returns the events that are no longer in the change index. A peer whose version does not cover them needs a scan. */
+    public VersionVector floor() {
+        return floor;
+    }
+
+    public void raiseFloor(VersionVector newFloor) {
+        floor = newFloor;
+    }
+
+    @Override
+    public boolean covers(ReplicaId origin, long counter) {
+        return events.covers(origin, counter);
+    }
+
+    public boolean covers(CausalContext other) {
+        return events.covers(other);
+    }
+
+    @Override
+    public long contiguous(ReplicaId origin) {
+        return events.contiguous(origin);
+    }
+
+    @Override
+    public long alikeUntil(ReplicaId origin, long low, long high) {
+        return events.alikeUntil(origin, low, high);
+    }
+
+    public long max(ReplicaId origin) {
+        return events.max(origin);
+    }
+
+    public CausalContext snapshot() {
+        return events.snapshot();
+    }
+
+    /** Adds all events of a replica up to a number; returns whether any is new. */
+    public boolean fill(ReplicaId origin, long event) {
+        return event > 0 && addInterval(origin, 1, event);
+    }
+
+    /** Adds consecutive events of a replica; returns whether any is new. */
+    public boolean addInterval(ReplicaId origin, long first, long last) {
+        boolean isNew = events.addInterval(origin, first, last);
+        if (isNew) {
+            noteRaised(origin);
+        }
+        return isNew;
+    }
+
+    void addAll(CausalContext other) {
+        if (events.addAll(other)) {
+            other.origins().forEach(this::noteRaised);
+        }
+    }
+
+    /** Removes the latest events of a replica. */
+    public void forget(CausalContext latest) {
+        events = new MutableCausalContext(events.snapshot().minus(latest));
+        version = null;
+        isSteady = false;
+    }
+
+    private void noteRaised(ReplicaId origin) {
+        version = null;
+        if (isSteady && !origin.equals(raisedLast)) {
+            raised.add(origin);
+            raisedLast = origin;
+        }
+        if (events.max(origin) > events.contiguous(origin)) {
+            gaps.add(origin);
+        } else if (!gaps.isEmpty()) {
+            gaps.remove(origin);
+        }
+    }
+
+    /** Whether there are events beyond the version. */
+    boolean hasGaps() {
+        return !gaps.isEmpty();
+    }
+
+    /** Returns the versions of peers whose lack of objects emptied them here, as far as they exceed the local version. */
+    public VersionVector emptiedBy() {
+        if (!emptiedBy.isEmpty() && version().covers(emptiedBy)) {
+            emptiedBy = VersionVector.empty();
+        }
+        return emptiedBy;
+    }
+
+    /** Records that objects were emptied because a peer at this version lacks them. */
+    public void emptiedBy(VersionVector seen) {
+        emptiedBy = emptiedBy().join(seen);
+    }
+
+    public VersionVector version() {
+        VersionVector present = version;
+        if (present == null) {
+            present = events.vector();
+            version = present;
+        }
+        return present;
+    }
+
+    /** Returns the version for peers, without the entries that follow from the others. */
+    public VersionVector shortVersion() {
+        if (isSteady && shortenedBy == retirements.size()) {
+            for (ReplicaId origin : raised) {
+                long event = events.contiguous(origin);
+                if (event > retirements.last(origin)) { // an event beyond a gap raises nothing
+                    shortVersion = shortVersion.with(origin, event);
+                }
+            }
+        } else {
+            VersionVector whole = version();
+            shortVersion = retirements.shorten(whole, whole);
+            shortenedBy = retirements.size();
+            isSteady = shortVersion != whole && retirements.areCovered(whole);
+        }
+        raised.clear();
+        raisedLast = null;
+        return shortVersion;
+    }
+}

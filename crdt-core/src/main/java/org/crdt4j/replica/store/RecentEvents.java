@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.PushedEvent;
+import org.jspecify.annotations.Nullable;
+
+/** The latest pushed events, for peers that have missed a few. Not thread-safe. */
+public final class RecentEvents {
+
+    private static final long MOST_BYTES = 1 << 20;
+
+    /* for a peer that lacks more events, the current objects are cheaper */
+    private static final int MOST_AGAIN = 512;
+
+    private static final int FEWEST = 16;
+
+    /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
+    private @Nullable PushedEvent[] events = new PushedEvent[FEWEST];
+    private int[] lengths = new int[FEWEST];
+    private final int most;
+    private int first;
+    private int size;
+    private long bytes;
+
+    /**
+     * Creates an empty buffer.
+     *
+     * @param most the maximum number of events
+     */
+    public RecentEvents(int most) {
+        this.most = most;
+    }
+
+    /** Adds an event, and evicts the oldest ones if necessary. */
+    public void add(PushedEvent event) {
+        if (most == 0) {
+            return;
+        } else if (size == most) {
+            removeFirst();
+        } else if (size == events.length) {
+            grow();
+        }
+        int length = (int) Math.min(event.length(), Integer.MAX_VALUE);
+        int last = at(size++);
+        events[last] = event;
+        lengths[last] = length;
+        bytes += length;
+        while (bytes > MOST_BYTES) {
+            removeFirst();
+        }
+    }
+
+    private int at(int index) {
+        return first + index & events.length - 1;
+    }
+
+    private void removeFirst() {
+        bytes -= lengths[first];
+        events[first] = null;
+        first = at(1);
+        size--;
+    }
+
+    private void grow() {
+        @Nullable PushedEvent[] longer = new PushedEvent[2 * size];
+        int[] theirLengths = new int[2 * size];
+        for (int index = 0; index < size; index++) {
+            longer[index] = events[at(index)];
+            theirLengths[index] = lengths[at(index)];
+        }
+        events = longer;
+        lengths = theirLengths;
+        first = 0;
+    }
+
+    /** Removes all events. */
+    public void clear() {
+        Arrays.fill(events, null);
+        size = 0;
+        bytes = 0;
+    }
+
+    /**
+     * Returns the events that a peer lacks, if it asks for events and there are few.
+     *
+     * @param pull the peer's request
+     * @param received the events that this replica has
+     */
+    public List<Message.AnyPush> missedBy(Message.Pull pull, CausalContext received) {
+        CausalContext beyond = pull.beyond();
+        if (beyond == null) {
+            return List.of();
+        }
+        CausalContext seen = CausalContext.of(pull.version()).join(beyond);
+        CausalContext missing = received.minus(seen);
+        CausalContext lost = before(seen, missing);
+        return find(lost.isEmpty() ? missing : lost);
+    }
+
+    /* Leaves out the events after the peer's last one of each origin: they are usually still in transit, not lost. */
+    private static CausalContext before(CausalContext seen, CausalContext missing) {
+        CausalContext.Builder before = new CausalContext.Builder();
+        missing.forEachInterval((origin, first, last) -> {
+            if (last < seen.max(origin)) {
+                before.add(origin, first, last);
+            }
+        });
+        return before.build();
+    }
+
+    /** Returns the event that includes a number; null if it is not kept. */
+    public Message.@Nullable AnyPush find(ReplicaId origin, long number) {
+        for (int index = 0; index < size; index++) {
+            PushedEvent event = events[at(index)];
+            if (event != null && event.origin().equals(origin) && event.first() <= number && number <= event.last()) {
+                return event.written();
+            }
+        }
+        return null;
+    }
+
+    /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */
+    public List<Message.AnyPush> find(CausalContext numbers) {
+        List<PushedEvent> found = new ArrayList<>();
+        long left = numbers.size();
+        for (int index = size - 1; index >= 0 && left > 0 && found.size() < MOST_AGAIN; index--) {
+            PushedEvent event = events[at(index)];
+            if (event != null && numbers.covers(event.origin(), event.last())) {
+                found.add(event);
+                left -= event.last() - event.first() + 1;
+            }
+        }
+        Collections.reverse(found);
+        try {
+            return left == 0 ? found.stream().map(PushedEvent::written).toList() : List.of();
+        } catch (CrdtException | IllegalArgumentException refusal) {
+            return List.of(); // the peer then gets rows, which can leave out parts
+        }
+    }
+}

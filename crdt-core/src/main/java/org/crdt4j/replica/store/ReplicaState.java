@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.identity.UnconfirmedEvents;
+import org.crdt4j.replica.message.Message;
+
+/**
+ * The parts of a replica's state, and the changes that must keep them consistent with each other: a local event, a received one, a dropped
+ * object, a new identity. Guarded by the replica's lock, except for {@link #prepare} and where a part says otherwise.
+ */
+public final class ReplicaState {
+
+    /* received: the numbers of all events that are reflected here; its part without gaps is the version. Invariants:
+     * I1 version[o] >= n: every event of o up to n is reflected on every object.
+     * I2 per object and origin, what is reflected is a prefix (the object's clock).
+     * I3 each event between floor and version is indexed, or superseded by a later event on its object.
+     * I4 if the version covers a retirement, it covers the retired replica up to the event that the retirement names. */
+
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
+    private final ObjectStore objects;
+    private final Visibility visibility;
+    private final Received received = new Received();
+    private final EventHistory history;
+    private final ReplicaCounters counters = new ReplicaCounters();
+
+    /* the origins of events that may be reflected on an object but are beyond the version */
+    private final Set<ReplicaId> ahead = new HashSet<>();
+
+    public final ValueChecks valueChecks = new ValueChecks();
+    public final UnconfirmedEvents unconfirmed = new UnconfirmedEvents(this);
+
+    public ReplicaState(ReplicaId id, ReplicaSettings settings) {
+        this.settings = settings;
+        identity = new LocalIdentity(id);
+        objects = new ObjectStore(settings);
+        visibility = new Visibility(settings.rules());
+        history = new EventHistory(settings.batchLimits());
+    }
+
+    public ReplicaSettings settings() {
+        return settings;
+    }
+
+    public LocalIdentity identity() {
+        return identity;
+    }
+
+    public ObjectStore objects() {
+        return objects;
+    }
+
+    public Visibility visibility() {
+        return visibility;
+    }
+
+    public Received received() {
+        return received;
+    }
+
+    public EventHistory history() {
+        return history;
+    }
+
+    public ReplicaCounters counters() {
+        return counters;
+    }
+
+    public ReplicaId id() {
+        return identity.id();
+    }
+
+    public VersionVector version() {
+        return received.version();
+    }
+
+    public Codec codec() {
+        return settings.codec();
+    }
+
+    /** Returns the data to store in addition to the objects. */
+    public Message.Mark mark() {
+        return new Message.Mark(identity.openings(), identity.lastEvent(), received.snapshot(), received.floor());
+    }
+
+    public void restore(Message.Mark mark) {
+        identity.restoreOpenings(mark.openings());
+        received.addAll(mark.received());
+        received.raiseFloor(received.floor().join(mark.floor()));
+        restoreLastEvent(mark.lastEvent());
+    }
+
+    public void restoreLastEvent(long event) {
+        identity.restoreEvent(event);
+        received.fill(id(), identity.lastEvent());
+    }
+
+    /** Whether the given events are reflected on an object. */
+    public boolean reflects(ObjectEntry<?, ?, ?> entry, CausalContext events) {
+        return events.isEmpty()
+                || received.covers(events)
+                || received.snapshot().join(entry.clock().snapshot()).covers(events);
+    }
+
+    /** Creates an object that is not added to this replica yet. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
+            String name, CrdtType<T, D, C> type) {
+        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()));
+    }
+
+    /** Returns a copy of an object that is not part of this replica, but takes event numbers from it. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> copy(ObjectEntry<T, D, C> entry) {
+        return entry.copy(ObjectContext.copyOf(this, entry));
+    }
+
+    /** Closes an object to readers, and adds it if it is new. */
+    public void add(ObjectEntry<?, ?, ?> entry) {
+        visibility.close(entry);
+        objects.addIfNew(entry);
+    }
+
+    /** Replaces an object with another representation of it that has the same clock. */
+    public void replace(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
+        objects.replace(before, after);
+        after.clock().vector().forEach((origin, event) -> history.index().replace(origin, event, after));
+        changed(after);
+    }
+
+    /** Switches to another identity; the events of the previous one stay unchanged. */
+    public void become(ReplicaId next, long lastEventOfIt) {
+        unconfirmed.end();
+        identity.become(next, lastEventOfIt);
+        objects.renewAll(entry -> {
+            visibility.close(entry);
+            entry.renew(new ObjectContext(this, entry.clock()));
+        });
+        visibility.publish();
+    }
+
+    /** Completes a local event. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void recordLocal(
+            ObjectEntry<T, D, C> entry, D delta, long eventBefore, long clockBefore) {
+        ReplicaId id = id();
+        if (identity.lastEvent() == eventBefore) {
+            entry.clock().fill(id, identity.nextEvent());
+        }
+        add(entry);
+        received.fill(id, identity.lastEvent());
+        changed(entry);
+        reindex(entry, id, clockBefore);
+        entry.noteRemovals(delta, id, identity.lastEvent());
+    }
+
+    /** Joins the part of a pushed event on one object. The caller has checked that its predecessor is reflected. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void join(
+            ObjectEntry<T, D, C> entry, D delta, ReplicaId origin, long event) {
+        CausalContext context = entry.contextOf(delta);
+        boolean isOfOne = context.isOnlyOf(origin);
+        long before = entry.clock().contiguous(origin);
+        VersionVector clockBefore =
+                isOfOne ? VersionVector.empty() : entry.clock().vector();
+        add(entry);
+        entry.joinContent(delta);
+        entry.clock().fill(origin, event);
+        entry.clock().addAll(context);
+        if (isOfOne) {
+            changed(entry);
+            reindex(entry, origin, before);
+        } else {
+            context.origins().forEach(seen -> entry.clock().fill(seen, context.max(seen)));
+            reindex(entry, clockBefore);
+        }
+        entry.noteRemovals(delta, origin, event);
+    }
+
+    /** Updates the change index after an object's clock has grown. */
+    public void reindex(ObjectEntry<?, ?, ?> entry, VersionVector clockBefore) {
+        changed(entry);
+        entry.clock().vector().forEach((origin, event) -> reindex(entry, origin, clockBefore.get(origin)));
+    }
+
+    private void reindex(ObjectEntry<?, ?, ?> entry, ReplicaId origin, long before) {
+        long event = entry.clock().contiguous(origin);
+        if (event > before) {
+            history.index().move(origin, before, event, entry);
+            if (event > received.contiguous(origin)) {
+                ahead.add(origin);
+            }
+        }
+    }
+
+    /** Drops the objects that are complete here and have been empty long enough; returns their number. Visits only empty ones. */
+    public int collect(long nowMillis, long retentionMillis) {
+        List<ObjectEntry<?, ?, ?>> dropped = objects.emptyFor(retentionMillis, nowMillis).stream()
+                .filter(entry -> received.covers(entry.clock().snapshot())
+                        && entry.floor().isEmpty())
+                .toList();
+        for (ObjectEntry<?, ?, ?> entry : dropped) {
+            unconfirmed.dropped(entry);
+            objects.remove(entry);
+            VersionVector last = entry.clock().vector();
+            last.forEach(history.index()::remove);
+            received.raiseFloor(received.floor().join(last));
+        }
+        return dropped.size();
+    }
+
+    /** Must be called after every change of an object. */
+    public void changed(ObjectEntry<?, ?, ?> entry) {
+        objects.changed(entry);
+        if (entry.isInternal
+                && entry.name().equals(Retirements.OBJECT)
+                && entry.hold(Crdt::value) instanceof Collection<?> elements) {
+            received.retirements().read(elements);
+        }
+    }
+
+    /**
+     * Whether the visible content can be compared: all objects are readable, and none reflects events beyond the version, as it does after
+     * an early event or an incomplete answer.
+     */
+    public boolean isSettled() {
+        return objects.unreadable().isEmpty() && isAtVersion();
+    }
+
+    /** Whether no object reflects events beyond the version. */
+    public boolean isAtVersion() {
+        ahead.removeIf(origin -> history.index().last(origin) <= received.contiguous(origin));
+        return !received.hasGaps() && ahead.isEmpty() && received.emptiedBy().isEmpty();
+    }
+}

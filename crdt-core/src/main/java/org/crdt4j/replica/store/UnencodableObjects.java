@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.Article;
+
+/**
+ * The objects that could not be encoded for sending or storing. They are retried each time, and do not block other objects. Guarded by the
+ * replica's lock.
+ */
+public final class UnencodableObjects {
+
+    private static final System.Logger LOG = System.getLogger("org.crdt4j.replica");
+    private static final int MOST_REASONS = 1_000;
+
+    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, Long> failures = new HashMap<>();
+
+    /** Records that an object or a part of it could not be encoded, and logs it the first time. */
+    public void add(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+        String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
+                ? String.valueOf(failure.getMessage())
+                : failure.toString();
+        failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
+        if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MOST_REASONS) {
+            reasons.put(entry.name(), reason);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "object '" + PrintableText.escape(entry.name())
+                            + "' has something that cannot be encoded: peers do not get the object, and no"
+                            + " snapshot takes the place of the records. "
+                            + PrintableText.escape(reason));
+        }
+    }
+
+    /** Returns the exception for an object that is too large for a peer of the first release. */
+    public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
+        return new LimitExceededException(
+                "'" + entry.name() + "', " + Article.with(entry.type().name())
+                        + ", is too large for a message, and the peer runs a version that takes it only whole: update"
+                        + " the peer");
+    }
+
+    /** Returns the number of encoding failures by exception name. */
+    public Map<String, Long> failures() {
+        return failures;
+    }
+
+    /**
+     * Returns the version that a peer has after an answer without some objects: it covers no new event on those objects.
+     *
+     * @param reached the version that the peer would have with them
+     * @param since the peer's previous version
+     * @param missing the objects
+     * @param retirements the retirements, since a version that covers one implies further events
+     */
+    public static VersionVector without(
+            VersionVector reached,
+            VersionVector since,
+            Iterable<ObjectEntry<?, ?, ?>> missing,
+            Retirements retirements) {
+        Map<ReplicaId, Long> entries = new HashMap<>();
+        reached.forEach(entries::put);
+        for (ObjectEntry<?, ?, ?> entry : missing) {
+            entry.clock().vector().forEach((origin, event) -> {
+                if (event > since.get(origin)) {
+                    entries.computeIfPresent(origin, (key, before) -> Math.min(before, since.get(origin)));
+                }
+            });
+        }
+        boolean isConsistent = false;
+        while (!isConsistent) {
+            isConsistent = true;
+            for (Retirements.Retirement each : retirements.all()) {
+                if (entries.getOrDefault(each.by(), 0L) >= each.event()
+                        && entries.getOrDefault(each.gone(), 0L) < each.last()) {
+                    entries.put(each.by(), since.get(each.by()));
+                    isConsistent = false;
+                }
+            }
+        }
+        entries.values().removeIf(event -> event == 0);
+        return VersionVector.copyOf(entries);
+    }
+}

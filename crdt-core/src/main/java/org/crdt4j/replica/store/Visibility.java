@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes changes atomic for readers, which do not take the replica's lock: they see all objects of a change or none. Guarded by the
+ * replica's lock, except for {@link #before}.
+ */
+public final class Visibility {
+
+    /* Objects are closed to readers when they are changed, and opened when all are done. So a reader that has seen the new state of one
+     * cannot see the old state of another. During a long change, readers get a copy; for the same reason, all copies are removed before
+     * the first object is opened. */
+
+    private final SyncRules rules;
+    private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>();
+    private final Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = new ConcurrentHashMap<>();
+    private Consumer<ObjectEntry<?, ?, ?>> beforeChange = entry -> {};
+    private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
+
+    Visibility(SyncRules rules) {
+        this.rules = rules;
+    }
+
+    /** Sets an action that receives each object before it is changed. */
+    public void beforeChanges(Consumer<ObjectEntry<?, ?, ?>> action) {
+        beforeChange = action;
+    }
+
+    /** Sets a second such action; null for none. */
+    public void watch(@Nullable Consumer<ObjectEntry<?, ?, ?>> newWatcher) {
+        watcher = newWatcher;
+    }
+
+    /** Closes an object to readers until {@link #publish}, so that it can be changed. */
+    public void close(ObjectEntry<?, ?, ?> entry) {
+        beforeChange.accept(entry);
+        if (watcher != null) {
+            watcher.accept(entry);
+        }
+        if (rules.waitForTheWhole() && entry.close()) {
+            closed.add(entry);
+        }
+    }
+
+    /** Closes an object for a long change: until {@link #publish}, readers see a copy of its current state. */
+    public void close(ObjectEntry<?, ?, ?> entry, ObjectEntry<?, ?, ?> copy) {
+        if (!entry.isClosed()) {
+            copies.put(entry, copy);
+        }
+        close(entry);
+    }
+
+    /** Returns the copy that readers see during a long change, null if there is none. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> before(ObjectEntry<T, D, C> entry) {
+        ObjectEntry<?, ?, ?> copy = copies.get(entry);
+        return copy == null ? null : copy.as(entry.type());
+    }
+
+    /** Makes the changes visible to readers. */
+    public void publish() {
+        if (!copies.isEmpty()) {
+            copies.clear();
+        }
+        closed.forEach(ObjectLock::leave);
+        closed.clear();
+    }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.large.PieceStream;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.KeptMessages;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.jspecify.annotations.Nullable;
+
+/** A sequence of messages that are created on demand. */
+abstract class Answer implements Iterator<byte[]> {
+
+    /* An answer with this many objects starts with an outline. */
+    private static final int MANY_OBJECTS = 1_000;
+
+    final Replies replies;
+    final ReplicaState state;
+
+    private Message.@Nullable Outline outline;
+    private final Deque<Message> ready = new ArrayDeque<>();
+    private Message.@Nullable AnswerId unfinished;
+    private boolean finished;
+
+    /* the pieces of a snapshot of a large object; they are sent before all other messages, and created without the lock */
+    private @Nullable PieceStream apart;
+
+    Answer(Replies replies) {
+        this.replies = replies;
+        this.state = replies.state;
+    }
+
+    /* returns null if the pieces of a large object are next */
+    abstract @Nullable Message make();
+
+    final void sendFirst(PieceStream messages) {
+        apart = messages;
+    }
+
+    void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
+        state.objects().withheld().add(entry, failure);
+    }
+
+    /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
+    final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
+        unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
+        ready.addAll(messages.missingAt(
+                peerSaw, unfinished, state.identity()::nextAnswer, event -> UnreadableObjects.alone(event, state)));
+    }
+
+    final void announce(Message.AnswerId answer, VersionVector header, int objects) {
+        outline = objects < MANY_OBJECTS ? null : new Message.Outline(answer, header, objects);
+    }
+
+    /* returns null if the object cannot be encoded */
+    private byte @Nullable [] makeOf(PieceStream large) {
+        Message.Piece piece = null;
+        try {
+            piece = large.next();
+            byte[] encoded = replies.encode(piece);
+            if (!large.hasNext()) {
+                apart = null;
+            }
+            return encoded;
+        } catch (RuntimeException failure) { // a failing application value must not block the other objects
+            apart = null;
+            synchronized (replies.lock) {
+                withhold(large.entry(), failure);
+            }
+            /* its place in the answer must still be filled */
+            return piece != null && piece.closing() instanceof Message.Rows rows ? replies.encode(rows) : null;
+        }
+    }
+
+    private byte @Nullable [] makeNext() {
+        PieceStream large = apart;
+        if (large != null) {
+            return makeOf(large);
+        }
+        synchronized (replies.lock) {
+            replies.checkOpen.run();
+            Message message = finished && ready.isEmpty() ? nothing() : outlineOrNext();
+            return message == null ? null : replies.encode(message);
+        }
+    }
+
+    /* a placeholder for a message that could not be created, if nothing else is left to send */
+    private Message nothing() {
+        return new Message.Rows(
+                state.identity().nextAnswer(), 0, state.received().shortVersion(), List.of());
+    }
+
+    private @Nullable Message outlineOrNext() {
+        Message first = outline;
+        outline = null;
+        if (first != null) {
+            return first;
+        }
+        if (ready.isEmpty()) {
+            Message made = make();
+            if (made != null) {
+                ready.add(made);
+            }
+        }
+        return ready.poll();
+    }
+
+    final void finish() {
+        finished = true;
+    }
+
+    @Override
+    public final boolean hasNext() {
+        return apart != null || !finished || !ready.isEmpty();
+    }
+
+    @Override
+    public final byte[] next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException("the answer is complete");
+        }
+        byte[] message = makeNext();
+        while (message == null) {
+            message = makeNext();
+        }
+        replies.force.run();
+        return message;
+    }
+}

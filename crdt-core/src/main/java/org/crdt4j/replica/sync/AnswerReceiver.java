@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the answer to a pull: rows, and an end that says which version they amount to. Guarded by the replica's lock. */
+final class AnswerReceiver {
+
+    /* Rows are joined on arrival; the version grows only when the whole answer has been joined. An answer with a refused row never completes,
+     * so its content is requested again. The number of open answers is limited; the oldest is dropped. */
+
+    private final ReplicaState state;
+    private final Claims claims;
+    private final Replies replies;
+    private final UnreadableObjects unreadable;
+    private final RowJoin joins;
+    private final Arrivals arrivals;
+    private final Map<Message.AnswerId, AnswerProgress> answers = new BoundedMap<>(Synchronizer.MAX_IN_PROGRESS);
+
+    AnswerReceiver(
+            ReplicaState state,
+            Claims claims,
+            Replies replies,
+            UnreadableObjects unreadable,
+            RowJoin joins,
+            Arrivals arrivals) {
+        this.state = state;
+        this.claims = claims;
+        this.replies = replies;
+        this.unreadable = unreadable;
+        this.joins = joins;
+        this.arrivals = arrivals;
+    }
+
+    Reaction onRows(Message.Rows rows, Consumer<Message> store) {
+        claims.check(rows.header());
+        claims.check(rows.rows());
+        if (isPartOfMore(rows.links())) {
+            state.counters().add(Metric.HOLES);
+            return Reactions.WAITING;
+        }
+        AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
+        progress.came(rows.index());
+        List<Message.Row> listed = joins.resolve(rows, claims::seenBy);
+        List<Message.Row> joined = joins.joinAll(listed, claims.seenBy(rows.header()), rows.links());
+        arrivals.add(rows.answer(), joined.size());
+        if (joined.size() == rows.rows().size()) {
+            progress.joined(rows.index());
+            boolean isAsItCame = rows.rows().stream().allMatch(row -> row.summary() == null);
+            store.accept(
+                    isAsItCame
+                            ? rows
+                            : new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
+        } else if (!joined.isEmpty()) {
+            store.accept(new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
+        }
+        joins.note(rows.links());
+        completed(rows.answer(), progress, store);
+        if (listed.size() < rows.rows().size()) {
+            return Reactions.replying(List.of(replies.pullLists()));
+        }
+        return joined.size() < listed.size() ? Reactions.WAITING : Reactions.NOTHING;
+    }
+
+    /** Replays stored rows. */
+    void restore(Message.Rows rows) {
+        VersionVector header = claims.seenBy(rows.header());
+        rows.rows().forEach(row -> joins.restore(row, header));
+        joins.note(rows.links());
+    }
+
+    /* If this replica has lost state since its request, the rows were chosen for a version that it no longer has, and a group may be
+     * incomplete. */
+    private boolean isPartOfMore(Message.@Nullable AtomicGroups links) {
+        return links != null && !state.version().covers(claims.seenBy(links.since()));
+    }
+
+    Reaction onAdvance(Message.Advance advance, Consumer<Message> store) {
+        claims.check(advance.header());
+        AnswerProgress progress = answers.computeIfAbsent(advance.answer(), id -> new AnswerProgress());
+        progress.end(new Message.Advance(
+                advance.answer(),
+                advance.total(),
+                claims.seenBy(advance.since()),
+                claims.seenBy(advance.header()),
+                advance.beyond(),
+                advance.isRepeatable()));
+        completed(advance.answer(), progress, store);
+        boolean isDone = state.version().covers(claims.seenBy(advance.header()));
+        List<Integer> lost = isDone || !isMadeForThis(advance) ? List.of() : progress.lost();
+        Reaction reaction = lost.isEmpty()
+                ? unreadable.askFor(advance.answer().sender(), replies)
+                : Reactions.replying(List.of(replies.encode(new Message.Again(advance.answer(), lost))));
+        return Reactions.waiting(reaction, answers.containsKey(advance.answer()));
+    }
+
+    private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> store) {
+        Message.Advance end = progress.end();
+        if (end != null && state.settings().rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
+            answers.remove(answer);
+            joins.advanceTo(end.header(), store);
+        }
+    }
+
+    /* false if this replica has lost state since its request */
+    private boolean isMadeForThis(Message.Advance end) {
+        return state.version().covers(claims.seenBy(end.since()))
+                && state.received().covers(end.beyond());
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.List;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.SyncRules;
+
+/** Reads what a peer claims to have seen, and refuses claims that cannot be true. Guarded by the replica's lock. */
+final class Claims {
+
+    private final ReplicaState state;
+
+    Claims(ReplicaState state) {
+        this.state = state;
+    }
+
+    /** Returns the complete version that a message means. */
+    VersionVector seenBy(VersionVector version) {
+        return state.settings()
+                .rules()
+                .seenBy(ProtocolLevel.without(version), state.received().retirements());
+    }
+
+    /** Checks each entry of a version. */
+    void check(VersionVector version) {
+        version.forEach(this::checkPossible);
+        checkOwn(version.get(state.id()));
+    }
+
+    /** Checks the clocks and floors of rows. */
+    void check(List<Message.Row> rows) {
+        rows.forEach(row -> check(row.clock().join(row.floor())));
+    }
+
+    /** Refuses an implausible event number. */
+    void checkPossible(ReplicaId origin, long event) {
+        if (state.settings().rules().isImpossible(event)) {
+            throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
+                    + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
+        }
+    }
+
+    /** Refuses an event number of this replica that it has not reached. */
+    void checkOwn(long event) {
+        if (state.settings().rules().isDuplicate(event, state.identity().lastEvent())) {
+            throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + state.id()
+                    + ", which has made only " + state.identity().lastEvent()
+                    + ": another process acts under this identity, or this replica lost its state. Stop one of"
+                    + " them, and open this replica under a new incarnation:"
+                    + " Replica.builder(...).id(id.nextIncarnation())");
+        }
+    }
+}

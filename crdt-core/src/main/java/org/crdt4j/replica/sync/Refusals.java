@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.SplitMix;
+import org.crdt4j.replica.store.ReplicaState;
+
+/** Backs off from requesting content that is refused each time, such as the writes of a replica whose clock is ahead. Guarded by the replica's lock. */
+public final class Refusals {
+
+    /* counted in digests */
+    private static final int LONGEST = 32;
+    private static final int FEW = 8;
+    private static final int LONGEST_WITH_NEWS = 4;
+
+    private final ReplicaState state;
+    private VersionVector asked = VersionVector.empty();
+
+    /** The version that was requested when the latest refusal occurred. */
+    private VersionVector answered = VersionVector.empty();
+
+    private long refusedBefore;
+    private boolean isRefusing;
+    private long repetitions;
+
+    Refusals(ReplicaState state) {
+        this.state = state;
+    }
+
+    /**
+     * Whether to request what a peer has and this replica lacks. After a refusal, requests become less and less frequent until nothing is missing; if the peer
+     * also has something new, at least one in four is made. An answer without a refusal does not reset this: it may be late, incomplete, or from a peer that
+     * lacks the same content.
+     */
+    boolean isWorthAsking(VersionVector theirs) {
+        long refused = state.counters().refusals();
+        if (refused != refusedBefore) {
+            refusedBefore = refused;
+            answered = asked;
+            isRefusing = true;
+        }
+        isRefusing = isRefusing && !state.version().covers(answered);
+        repetitions = isRefusing ? repetitions + 1 : 0;
+        if (!isDue(theirs)) {
+            return false;
+        }
+        asked = theirs;
+        return true;
+    }
+
+    private boolean isDue(VersionVector theirs) {
+        return isTurn(LONGEST) || (hasMore(theirs) && (repetitions < FEW || isTurn(LONGEST_WITH_NEWS)));
+    }
+
+    /* Backs off to one request in the given number. Digests go to the peers in turn, so a fixed interval could always hit the same peer, which may lack the
+     * same content. Multiples of the golden ratio are evenly spread but never periodic. */
+    private boolean isTurn(long longest) {
+        long distance = Math.min(longest, Long.highestOneBit(repetitions));
+        return distance <= 1
+                || Long.numberOfLeadingZeros(repetitions * SplitMix.GOLDEN) >= Long.numberOfTrailingZeros(distance);
+    }
+
+    private boolean hasMore(VersionVector theirs) {
+        return !state.received().covers(CausalContext.of(theirs).minus(CausalContext.of(answered)));
+    }
+}

@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.BoundedMap;
+import org.crdt4j.replica.compat.EventsAhead;
+import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.large.PieceStream;
+import org.crdt4j.replica.message.Fingerprint;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.UnencodableObjects;
+import org.crdt4j.replica.unreadable.KeptMessages;
+import org.crdt4j.replica.unreadable.UnreadableEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the messages of the protocol. Long answers are created one message at a time, each under the replica's lock. */
+public final class Replies {
+
+    /* takes the place of an object's name when the entries of a version are hashed */
+    private static final long VERSION = Fingerprint.hashName("\u0000version");
+
+    /* How often events are requested before objects are: some events may be refused, or wait for one that no replica has. */
+    public static final int MOST_ATTEMPTS = 10;
+    private static final int MOST_RUNS = 1_024;
+    private static final int MOST_SCANS = 16;
+
+    final ReplicaState state;
+    final Object lock;
+    private final Codec codec;
+    final Runnable checkOpen;
+    final Runnable force;
+    private final RowBatch.Codecs rowCodecs;
+    private final RowBatch.Codecs wholeRows;
+    final SentAnswers sentAnswers = new SentAnswers();
+    private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MOST_SCANS);
+    private final Replay replay;
+
+    /* the version at which events were requested, and how often */
+    private VersionVector askedAt = VersionVector.empty();
+    private int asked;
+
+    public Replies(ReplicaState state, Object lock, Runnable checkOpen, Runnable force) {
+        this.state = state;
+        this.lock = lock;
+        this.checkOpen = checkOpen;
+        this.force = force;
+        this.codec = state.codec();
+        this.replay = new Replay(state);
+        this.rowCodecs = RowBatch.Codecs.of(codec, state.settings().batchLimits());
+        this.wholeRows = new RowBatch.Codecs(codec.plain(), codec.plain());
+    }
+
+    public byte[] encode(Message message) {
+        return codec.encode(MessageFormat.INSTANCE, message);
+    }
+
+    public byte[] digest(boolean reply) {
+        return encode(new Message.Digest(
+                state.received().shortVersion(), state.objects().fingerprints().ofVisible(), state.isSettled(), reply));
+    }
+
+    /** Returns the digest that starts a round: a check if the version has many origins. */
+    public byte[] opening() {
+        VersionVector version = state.received().shortVersion();
+        return version.size() > state.settings().batchLimits().listedOrigins() && state.isSettled()
+                ? encode(new Message.Check(fingerprint(version)))
+                : digest(false);
+    }
+
+    /** Whether this replica has the same version and content as the sender. */
+    public boolean matches(Message.Check check) {
+        return state.isSettled() && fingerprint(state.received().shortVersion()).equals(check.fingerprint());
+    }
+
+    private Fingerprint fingerprint(VersionVector version) {
+        Fingerprint[] sum = {state.objects().fingerprints().ofVisible()};
+        version.forEach((origin, event) ->
+                sum[0] = sum[0].plus(Fingerprint.of(state.settings().secret(), VERSION, origin, event)));
+        return sum[0];
+    }
+
+    /** Requests what is missing: first the events, then, if that did not help, the changed objects. */
+    byte[] pull() {
+        VersionVector version = state.version();
+        if (!version.equals(askedAt)) {
+            askedAt = version;
+            asked = 0;
+        }
+        boolean isForEvents = asked++ < MOST_ATTEMPTS;
+        return encode(new Message.Pull(announcing(), false, false, isForEvents ? beyond(version) : null));
+    }
+
+    /* returns the events beyond the version, including waiting ones; null if there are too many gaps */
+    private @Nullable CausalContext beyond(VersionVector version) {
+        MutableCausalContext waiting = new MutableCausalContext();
+        state.history().early().addTo(waiting);
+        CausalContext beyond = EventsAhead.of(version, state.received().snapshot(), waiting.snapshot());
+        int[] runs = new int[1];
+        beyond.forEachInterval((origin, first, last) -> runs[0]++);
+        return runs[0] <= MOST_RUNS ? beyond : null;
+    }
+
+    public byte[] pullRows() {
+        return pullRows(state.received().shortVersion());
+    }
+
+    /** Requests the objects that have changed since a version. */
+    public byte[] pullRows(VersionVector since) {
+        return encode(new Message.Pull(
+                ProtocolLevel.announcedIn(since, state.settings().rules().protocolLevel()), false));
+    }
+
+    /** Repeats the request with lists of dots, because a summary could not be resolved. */
+    byte[] pullLists() {
+        return encode(new Message.Pull(announcing(), false, true));
+    }
+
+    /** Requests the objects of a range; a comparison needs whole rows. */
+    public byte[] rangePull(Message.Range range) {
+        VersionVector header = range.isComparison()
+                ? range.header()
+                : ProtocolLevel.announcedIn(
+                        range.header(), state.settings().rules().protocolLevel());
+        return encode(new Message.RangePull(
+                new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
+    }
+
+    /* returns the version, with the announcement of the protocol level */
+    private VersionVector announcing() {
+        return ProtocolLevel.announcedIn(
+                state.received().shortVersion(), state.settings().rules().protocolLevel());
+    }
+
+    /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
+    Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
+        state.unconfirmed.noteAnswer();
+        boolean isScan = pull.scan() || isBelowFloor(pull.version());
+        byte[] events = isScan
+                ? null
+                : inOneMessage(
+                        state.history().recent().missedBy(pull, state.received().snapshot()));
+        if (events != null) {
+            return List.of(events).iterator();
+        }
+        Message.AnswerId answer = state.identity().nextAnswer();
+        return isScan
+                ? new Scan(answer, 0)
+                : new Changes(
+                        this,
+                        answer,
+                        Request.of(pull, protocolLevel, state.settings().rules()));
+    }
+
+    private boolean isBelowFloor(VersionVector seen) {
+        return state.settings().rules().isBelowFloor(seen, state.received().floor());
+    }
+
+    /* returns null if there are none, or too many for one message; objects can be divided */
+    private byte @Nullable [] inOneMessage(List<Message.AnyPush> events) {
+        try {
+            return events.isEmpty() ? null : encode(new Message.Events(events));
+        } catch (LimitExceededException tooMany) {
+            return null;
+        }
+    }
+
+    /** Resends messages of an answer; none if the answer is no longer recorded. */
+    Iterator<byte[]> again(Message.Again lost) {
+        SentAnswers.Sent sent = sentAnswers.find(lost.answer());
+        return sent == null ? Collections.emptyIterator() : new Retransmission(this, sent, lost.indexes());
+    }
+
+    /** Returns the fingerprints of all content, for a diverged peer. */
+    public Iterator<byte[]> comparison() {
+        return new Scan(state.identity().nextAnswer(), 1);
+    }
+
+    /** Returns all objects of a range of names, for a diverged peer. */
+    public Iterator<byte[]> comparison(String low, String high, int round) {
+        return new Objects(
+                new Message.Range(state.identity().nextAnswer(), low, high, state.version(), round),
+                ProtocolLevel.FIRST,
+                new SentGroups());
+    }
+
+    Iterator<byte[]> range(Message.Range range, long protocolLevel) {
+        VersionVector header = ProtocolLevel.without(range.header());
+        SentGroups groups = range.isComparison()
+                ? new SentGroups()
+                : scans.computeIfAbsent(range.answer(), scan -> new SentGroups())
+                        .forRange(range.low());
+        return new Objects(
+                new Message.Range(range.answer(), range.low(), range.high(), header, range.round()),
+                protocolLevel,
+                groups);
+    }
+
+    /** Returns all that a peer at a version lacks, without a further round trip: the kept pushes if they cost less than rows. */
+    public Iterator<byte[]> deltas(VersionVector seen) {
+        byte[] events = isBelowFloor(seen) ? null : inOneMessage(replay.since(seen));
+        if (events == null) {
+            return whole(seen);
+        }
+        state.unconfirmed.noteAnswer();
+        force.run();
+        return List.of(events).iterator();
+    }
+
+    /** Returns the rows of all that a peer at a version lacks, without a further round trip. */
+    public Iterator<byte[]> whole(VersionVector seen) {
+        state.unconfirmed.noteAnswer();
+        Message.AnswerId answer = state.identity().nextAnswer();
+        return isBelowFloor(seen)
+                ? new Objects(
+                        new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST, new SentGroups())
+                : new Changes(this, answer, new Request(seen, true, ProtocolLevel.PIECES));
+    }
+
+    VersionVector shortened(VersionVector seen) {
+        return state.received().retirements().shorten(seen, seen);
+    }
+
+    /* a peer of the first release needs an object in one row, as long as that fits into a message */
+    private RowBatch.Codecs codecs(long protocolLevel) {
+        return protocolLevel >= ProtocolLevel.PIECES ? rowCodecs : wholeRows;
+    }
+
+    /** Creates an empty batch for a peer that requests changes. */
+    RowBatch batch(Request request, SentGroups groups, BiConsumer<KeptMessages, VersionVector> sendBefore) {
+        VersionVector floor = request.protocolLevel() < ProtocolLevel.PIECES ? null : request.since();
+        return new RowBatch(state, codecs(request.protocolLevel()), request, floor, groups, sendBefore);
+    }
+
+    PieceStream apart(
+            ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, VersionVector header, PieceStream.Place place) {
+        VersionVector floor = state.received().floor().join(entry.floor());
+        return new PieceStream(
+                entry, state.identity().nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
+    }
+
+    /** An answer with the fingerprint of each range of names. */
+    private final class Scan extends Answer {
+
+        private final Message.AnswerId answer;
+        private final VersionVector header;
+        private final int round;
+        private String low = "";
+
+        Scan(Message.AnswerId answer, int round) {
+            super(Replies.this);
+            this.header = state.version();
+            this.answer = answer;
+            this.round = round;
+            if (round == 0) {
+                announce(answer, header, state.objects().size());
+            }
+        }
+
+        @Override
+        Message make() {
+            String high = state.objects()
+                    .nameAfter(low, state.settings().batchLimits().namesPerRange());
+            Message.Range range = new Message.Range(answer, low, high, header, round);
+            Fingerprint fingerprint = range.isComparison()
+                    ? state.objects().fingerprints().ofContent(low, high)
+                    : state.objects().fingerprints().ofRange(low, high);
+            low = high;
+            if (high.isEmpty()) {
+                finish();
+            }
+            return new Message.RangeDigest(range, state.received().floor(), fingerprint);
+        }
+    }
+
+    /** An answer with all objects of a range of names. */
+    private final class Objects extends Answer {
+
+        private final Message.Range range;
+        private final long protocolLevel;
+        private final SentGroups groups;
+        private String low;
+
+        Objects(Message.Range range, long protocolLevel, SentGroups groups) {
+            super(Replies.this);
+            this.groups = groups;
+            this.range = range;
+            this.protocolLevel = protocolLevel;
+            this.low = range.low();
+        }
+
+        @Override
+        @Nullable
+        Message make() {
+            RowBatch batch = new RowBatch(
+                    state,
+                    codecs(protocolLevel),
+                    new Request(VersionVector.empty(), true, protocolLevel),
+                    protocolLevel < ProtocolLevel.PIECES
+                            ? null
+                            : state.received().floor(),
+                    groups,
+                    this::sendBefore);
+            String next = null;
+            for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
+                KeptMessages events = eventsOf(entry);
+                if ((batch.isFull() && !batch.contains(entry)) || (events != null && !low.equals(entry.name()))) {
+                    next = entry.name();
+                    break;
+                }
+                if (events != null) {
+                    return events(entry, events, batch);
+                }
+                if (range.isComparison() && entry.isUsed()) {
+                    batch.add(entry);
+                } else if (entry.isUsed()) {
+                    batch.list(entry);
+                }
+                if (batch.lacks(entry)) {
+                    if (entry.name().equals(low)) {
+                        sendAlone(entry, batch.failed().get(entry));
+                        return null;
+                    }
+                    next = entry.name();
+                    break;
+                }
+            }
+            batch.noteSent();
+            Message.Range part = part(next);
+            /* objects with events beyond the version cannot be compared: no peer is in that state */
+            boolean isComparable = !range.isComparison() || state.isSettled();
+            VersionVector seen = isComparable ? state.version() : VersionVector.empty();
+            return new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links());
+        }
+
+        /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */
+        private void sendAlone(ObjectEntry<?, ?, ?> entry, @Nullable RuntimeException failure) {
+            String behind = entry.name() + '\u0000';
+            Message.Range alone = part(behind.equals(range.high()) ? null : behind);
+            VersionVector seen = state.version();
+            if (failure != null) {
+                withhold(entry, failure);
+            } else if (protocolLevel >= ProtocolLevel.PIECES) {
+                Message place = new Message.RangeRows(alone, state.received().floor(), seen, List.of());
+                sendFirst(apart(entry, VersionVector.empty(), seen, () -> place));
+            } else {
+                withhold(entry, UnencodableObjects.tooLarge(entry));
+            }
+        }
+
+        private @Nullable KeptMessages eventsOf(ObjectEntry<?, ?, ?> entry) {
+            return entry instanceof UnreadableEntry unreadable
+                            && unreadable.messages().isOfEvents()
+                    ? unreadable.messages()
+                    : null;
+        }
+
+        /* An object without a row gets a range of its own, in which only known removals count. */
+        private Message events(ObjectEntry<?, ?, ?> entry, KeptMessages events, RowBatch batch) {
+            batch.add(entry);
+            return new Message.RangeRows(
+                    part(entry.name() + '\0'), state.received().floor(), events.gone(), batch.rows(), batch.links());
+        }
+
+        private Message.Range part(@Nullable String from) {
+            String next = range.high().equals(from) ? null : from;
+            String high = next == null ? range.high() : next;
+            Message.Range part = new Message.Range(range.answer(), low, high, range.header(), range.round());
+            low = high;
+            if (next == null) {
+                finish();
+            }
+            return part;
+        }
+    }
+}

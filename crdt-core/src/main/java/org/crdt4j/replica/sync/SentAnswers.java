@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Records the objects in each message of the latest answers, so that lost messages can be recreated. Guarded by the replica's lock. */
+final class SentAnswers {
+
+    /* a longer answer is not recorded, and has to be requested again as a whole */
+    static final int MOST_OBJECTS = 1 << 16;
+
+    /**
+     * One answer.
+     *
+     * @param request the request that it answers
+     * @param messages the objects in each of its messages
+     * @param end its last message
+     */
+    record Sent(Request request, List<List<ObjectEntry<?, ?, ?>>> messages, Message.Advance end) {
+
+        int objects() {
+            return messages.stream().mapToInt(List::size).sum();
+        }
+    }
+
+    private final Map<Message.AnswerId, Sent> latest = new LinkedHashMap<>();
+    private int objects;
+
+    void add(Sent answer) {
+        latest.put(answer.end().answer(), answer);
+        objects += answer.objects();
+        Iterator<Sent> oldest = latest.values().iterator();
+        while (objects > MOST_OBJECTS) {
+            objects -= oldest.next().objects();
+            oldest.remove();
+        }
+    }
+
+    @Nullable
+    Sent find(Message.AnswerId answer) {
+        return latest.get(answer);
+    }
+}

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.sync;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.identity.ReuseCheck;
+import org.crdt4j.replica.large.PieceReceiver;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.repair.Audit;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+
+/**
+ * The protocol: gives each message to the receiver for its kind, and returns the replies. Not thread-safe, except for the replies, see
+ * {@link Replies}.
+ */
+public final class Synchronizer {
+
+    /* Everything applied is stored: the messages without their refused parts, and a mark with the new version when an answer or a scan is
+     * complete. So replay never has to repeat a decision. */
+
+    static final int MAX_IN_PROGRESS = 64;
+
+    private final ReplicaState state;
+    private final Replies replies;
+    private final Comparison comparison;
+    private final Claims claims;
+    private final Arrivals arrivals = new Arrivals();
+    private final ReuseCheck reuse;
+    private final Audit audit;
+    private final PushReceiver pushes;
+    private final DigestReceiver digests;
+    private final AnswerReceiver answers;
+    private final ScanReceiver scans;
+    private final PieceReceiver pieces;
+
+    public Synchronizer(ReplicaState state, Replies replies, UnreadableObjects unreadable, Comparison comparison) {
+        this.state = state;
+        this.replies = replies;
+        this.comparison = comparison;
+        claims = new Claims(state);
+        reuse = new ReuseCheck(state, replies);
+        audit = new Audit(state, replies);
+        Scans open = new Scans();
+        RowJoin joins = new RowJoin(state, open, unreadable);
+        pushes = new PushReceiver(state, unreadable, claims, open);
+        digests = new DigestReceiver(state, claims, replies, unreadable, comparison);
+        answers = new AnswerReceiver(state, claims, replies, unreadable, joins, arrivals);
+        scans = new ScanReceiver(state, replies, joins, open, arrivals);
+        pieces = new PieceReceiver(state, unreadable, joins);
+    }
+
+    /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
+    public Reaction receive(Message message, Consumer<Message> store) {
+        Reaction reaction = reuse.intercept(message);
+        if (reaction == null) {
+            reaction = react(message, store);
+            pushes.releaseEarly(store);
+        }
+        return reaction;
+    }
+
+    private Reaction react(Message message, Consumer<Message> store) {
+        if (message instanceof Message.AnyPush push) {
+            return pushes.onPush(push, store);
+        } else if (message instanceof Message.Events events) {
+            return pushes.onEvents(events, store);
+        } else if (message instanceof Message.Digest digest) {
+            return digests.onDigest(digest);
+        } else if (message instanceof Message.Check check) {
+            return digests.onCheck(check);
+        } else if (message instanceof Message.Pull pull) {
+            return digests.onPull(pull);
+        } else if (message instanceof Message.Rows rows) {
+            return answers.onRows(rows, store);
+        } else if (message instanceof Message.Advance advance) {
+            return answers.onAdvance(advance, store);
+        } else if (message instanceof Message.Again lost) {
+            return new Reaction(false, replies.again(lost));
+        } else if (message instanceof Message.RangeDigest digest) {
+            return onRangeDigest(digest, store);
+        } else if (message instanceof Message.RangePull pull) {
+            return scans.onRangePull(pull);
+        } else if (message instanceof Message.RangeRows rows) {
+            claims.check(rows.seen());
+            claims.check(rows.rows());
+            return rows.range().isComparison() ? comparison.receive(rows) : scans.onRangeRows(rows, store);
+        } else if (message instanceof Message.Piece piece) {
+            return onPiece(piece, store);
+        } else if (message instanceof Message.Outline outline) {
+            claims.check(outline.header());
+            arrivals.expect(outline);
+            return Reactions.NOTHING;
+        }
+        throw WireInput.corrupt("a " + message.getClass().getSimpleName() + " from a peer");
+    }
+
+    /* audits and comparisons use the messages of a scan */
+    private Reaction onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
+        Message.Range range = digest.range();
+        claims.check(range.header());
+        if (Audit.isAudit(range)) {
+            return audit.receive(range, claims.seenBy(range.header()), digest.fingerprint());
+        }
+        return range.isComparison() ? comparison.receive(digest) : scans.onRangeDigest(digest, store);
+    }
+
+    /* the row takes its place in the answer once it is joined completely */
+    private Reaction onPiece(Message.Piece piece, Consumer<Message> store) {
+        claims.check(piece.header());
+        claims.check(List.of(piece.row()));
+        Message closing = pieces.receive(piece, claims.seenBy(piece.header()), store);
+        if (closing instanceof Message.RangeRows part) {
+            arrivals.add(part.range().answer(), 1);
+            scans.scanned(part.range(), part.floor(), store);
+        }
+        return closing instanceof Message.Rows rows ? answers.onRows(rows, store) : Reactions.NOTHING;
+    }
+
+    /** Replays a stored message other than a mark. */
+    public void restore(Message message) {
+        if (message instanceof Message.AnyPush event) {
+            pushes.restore(event);
+        } else if (message instanceof Message.Piece piece) {
+            pieces.restore(piece, claims.seenBy(piece.header()));
+        } else if (message instanceof Message.Rows rows) {
+            answers.restore(rows);
+        } else if (message instanceof Message.RangeRows rows) {
+            scans.restore(rows);
+        } else {
+            throw WireInput.corrupt("a stored " + message.getClass().getSimpleName());
+        }
+        state.visibility().publish();
+    }
+
+    /** Returns the next message of the {@link Audit}, if there is one. */
+    public Optional<byte[]> audit() {
+        return audit.next();
+    }
+
+    /** Returns the progress of the largest answer in transit. */
+    public Optional<CatchUp> catchUp() {
+        return arrivals.largest(state.version());
+    }
+}

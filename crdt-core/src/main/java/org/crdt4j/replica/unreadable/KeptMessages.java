@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.unreadable;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.set.Elements;
+import org.crdt4j.set.GrowOnlySet;
+import org.jspecify.annotations.Nullable;
+
+/** The messages about one object that are not applied yet, in the order of arrival. Not thread-safe. */
+public final class KeptMessages {
+
+    /* Each is a protocol message about this object only, except for events on several objects: Rows has the object as a peer had it, AnyPush has an
+     * event, and RangeRows without a row says that a peer had nothing of the object. Messages may arrive late and in any order, so each stays
+     * valid whenever it is applied, here or at another replica.
+     *
+     * A whole state replaces the messages that its sender had seen.
+     *
+     * A row that is larger than a message is kept as a Rows message with the content of its last piece; the contents of the other pieces are kept
+     * separately. It is only passed on in pieces. */
+
+    /** The id for a message that is not part of an answer. */
+    public static final Message.AnswerId NO_ANSWER = new Message.AnswerId(new ReplicaId(0, 0), 0);
+
+    private final String name;
+    private final List<Message> messages = new ArrayList<>();
+    private final IdentityHashMap<Message, List<byte[]>> otherPieces = new IdentityHashMap<>();
+    private final List<byte[]> restoredPieces = new ArrayList<>();
+    private long bytes;
+
+    KeptMessages(String name) {
+        this.name = name;
+    }
+
+    /** Wraps a row in a message of its own. */
+    public static Message.Rows rows(Message.AnswerId answer, Message.Row row, VersionVector header) {
+        return new Message.Rows(answer, 0, header, List.of(row));
+    }
+
+    /** Returns a message saying that a replica at this version had nothing of an object. */
+    public static Message.RangeRows absence(Message.AnswerId answer, String name, VersionVector seen) {
+        Message.Range range = new Message.Range(answer, name, name + '\0', VersionVector.empty());
+        return new Message.RangeRows(range, VersionVector.empty(), seen, List.of());
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the messages; for a row in pieces, see also {@link #contentsOf}. */
+    public List<Message> all() {
+        return messages;
+    }
+
+    /** Returns the content of a row, or the contents of all its pieces. */
+    public List<byte[]> contentsOf(Message.Rows rows) {
+        List<byte[]> contents = new ArrayList<>(otherPieces.getOrDefault(rows, List.of()));
+        contents.add(rows.rows().get(0).content());
+        return contents;
+    }
+
+    /** Whether any row can only be sent in pieces. */
+    public boolean hasPieces() {
+        return !otherPieces.isEmpty();
+    }
+
+    /** Returns all messages for a snapshot, in the order that {@link #restore} expects. */
+    public List<Message> stored() {
+        List<Message> stored = new ArrayList<>();
+        for (Message message : messages) {
+            if (message instanceof Message.Rows rows && otherPieces.containsKey(rows)) {
+                stored.addAll(pieces(rows, rows.rows().get(0), NO_ANSWER));
+            } else {
+                stored.add(message);
+            }
+        }
+        return stored;
+    }
+
+    /* Each piece has the whole clock, which also shows the receiver that dots may be repeated; see Assembly. */
+    private List<Message> pieces(Message.Rows rows, Message.Row last, Message.AnswerId whole) {
+        List<Message> pieces = new ArrayList<>();
+        for (byte[] content : otherPieces.getOrDefault(rows, List.of())) {
+            Message.Row row = new Message.Row(name, last.type(), last.clock(), CausalContext.empty(), content);
+            pieces.add(new Message.Piece(whole, pieces.size(), rows.header(), row));
+        }
+        pieces.add(new Message.Piece(whole, pieces.size(), pieces.size() + 1, rows.header(), last, null));
+        return pieces;
+    }
+
+    void restore(Message message) {
+        if (!(message instanceof Message.Piece piece)) {
+            add(message, List.of());
+        } else if (piece.isLast()) {
+            add(rows(NO_ANSWER, piece.row(), piece.header()), List.copyOf(restoredPieces));
+            restoredPieces.clear();
+        } else {
+            restoredPieces.add(piece.row().content());
+        }
+    }
+
+    /** Returns the size of their contents in bytes. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Whether a whole state would be much shorter: the other messages exceed the last state by more than the given bytes. */
+    public boolean isLong(int someBytes) {
+        boolean hasState = !messages.isEmpty()
+                && messages.get(0) instanceof Message.Rows
+                && leftOut(messages.get(0)).isEmpty();
+        long length = hasState ? bytesOf(messages.get(0)) : 0;
+        return bytes - length > length + someBytes;
+    }
+
+    /** Adds a message and drops those that it replaces. The last piece of a row is added with the contents of the other pieces. */
+    void add(Message message, List<byte[]> others) {
+        if (messages.stream().anyMatch(each -> replaces(each, message))) {
+            return;
+        }
+        if (leftOut(message).isEmpty() && !(message instanceof Message.AnyPush)) {
+            messages.removeIf(each -> replaces(message, each));
+            messages.add(0, message); // the remaining messages may depend on the dropped ones
+        } else {
+            while (!messages.isEmpty() && replaces(message, messages.get(messages.size() - 1))) {
+                messages.remove(messages.size() - 1);
+            }
+            messages.add(message);
+        }
+        otherPieces.keySet().removeIf(row -> messages.stream().noneMatch(each -> each == row));
+        if (!others.isEmpty()) {
+            otherPieces.put(message, others);
+        }
+        bytes = messages.stream().mapToLong(this::bytesOf).sum();
+    }
+
+    private long bytesOf(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return contentsOf(rows).stream()
+                    .mapToLong(content -> content.length)
+                    .sum();
+        }
+        return message instanceof Message.AnyPush event ? event.length() : 0;
+    }
+
+    /* whether the sender of the later had seen the earlier, and leaves out nothing that only the earlier contains */
+    private boolean replaces(Message later, Message earlier) {
+        if (later instanceof Message.AnyPush || !seenBy(later).covers(seenBy(earlier))) {
+            return false;
+        }
+        CausalContext leftOut = leftOut(later);
+        return leftOut.isEmpty() || isDisjoint(leftOut, brought(earlier));
+    }
+
+    private static CausalContext leftOut(Message message) {
+        return message instanceof Message.Rows rows ? rows.rows().get(0).leftOut() : CausalContext.empty();
+    }
+
+    private static CausalContext brought(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return CausalContext.of(rows.rows().get(0).clock()).minus(leftOut(rows));
+        }
+        return message instanceof Message.AnyPush event ? numbers(event) : CausalContext.empty();
+    }
+
+    private static CausalContext numbers(Message.AnyPush event) {
+        return new CausalContext.Builder()
+                .add(event.origin(), event.first(), event.last())
+                .build();
+    }
+
+    private static boolean isDisjoint(CausalContext one, CausalContext other) {
+        return one.minus(other).size() == one.size();
+    }
+
+    /** Returns what the sender of a message had seen of this object; for an event, only the event itself. */
+    public VersionVector seenBy(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return rows.header().join(rows.rows().get(0).clock());
+        } else if (message instanceof Message.RangeRows absence) {
+            return absence.seen();
+        }
+        Message.AnyPush event = (Message.AnyPush) message;
+        return VersionVector.of(event.origin(), partOf(event).last());
+    }
+
+    /** Returns the part of an event on this object. */
+    public Message.Part partOf(Message.AnyPush event) {
+        return event.parts().stream()
+                .filter(part -> part.row().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Whether peers have reported the object as empty, and nothing has arrived since. */
+    boolean isEmpty() {
+        return messages.stream().allMatch(message -> message instanceof Message.RangeRows);
+    }
+
+    /** Returns the content of the object if one row has all of it. */
+    byte @Nullable [] whole() {
+        return messages.size() == 1
+                        && !hasPieces()
+                        && messages.get(0) instanceof Message.Rows rows
+                        && rows.rows().get(0).leftOut().isEmpty()
+                ? rows.rows().get(0).content()
+                : null;
+    }
+
+    /** Returns the contents of all rows and events. */
+    List<byte[]> contents() {
+        List<byte[]> contents = new ArrayList<>();
+        for (Message message : messages) {
+            if (message instanceof Message.Rows rows) {
+                contents.addAll(contentsOf(rows));
+            } else if (message instanceof Message.AnyPush event) {
+                contents.add(partOf(event).row().content());
+            }
+        }
+        return contents;
+    }
+
+    /** Whether there are only events, and no row. */
+    public boolean isOfEvents() {
+        return messages.stream().noneMatch(message -> message instanceof Message.Rows);
+    }
+
+    /** Returns the version up to which peers have reported the object as empty. */
+    public VersionVector gone() {
+        VersionVector gone = VersionVector.empty();
+        for (Message message : messages) {
+            gone = message instanceof Message.RangeRows absence ? gone.join(absence.seen()) : gone;
+        }
+        return gone;
+    }
+
+    /**
+     * Returns the row that stands for the object in an answer, after the messages that a peer {@linkplain #missingAt misses}. It has no
+     * content, and the peer accepts it only if it has all these messages. So the answer is not complete before they have arrived.
+     */
+    public Message.Row receipt(String type, VersionVector clock, Codec codec) {
+        CausalContext dropped = dropped();
+        byte[] content = shortest(dropped);
+        if (content == null) {
+            CrdtType<?, Elements<Object>, ?> set = GrowOnlySet.type();
+            byte[] nothing = codec.plain().encode(set.format(), set.bottom());
+            return new Message.Row(Retirements.OBJECT, set.name(), VersionVector.empty(), events(), nothing);
+        }
+        return new Message.Row(name, type, clock, brought().minus(dropped), content);
+    }
+
+    /* returns the shortest content, preferably one without the removed dots */
+    private byte @Nullable [] shortest(CausalContext gone) {
+        Message.Row shortest = null;
+        boolean isClean = false;
+        for (Message message : messages) {
+            if (message instanceof Message.Rows rows) {
+                Message.Row row = rows.rows().get(0);
+                boolean isCleaner = isDisjoint(gone, brought(rows)) && !isClean;
+                if (shortest == null || isCleaner || (row.content().length < shortest.content().length && !isClean)) {
+                    shortest = row;
+                    isClean |= isCleaner;
+                }
+            }
+        }
+        return shortest == null ? null : shortest.content();
+    }
+
+    /* Returns the events that a sender had seen but its object no longer reflected, because the object had been dropped. */
+    private CausalContext dropped() {
+        CausalContext dropped = CausalContext.empty();
+        for (Message message : messages) {
+            if (!(message instanceof Message.AnyPush) && leftOut(message).isEmpty()) {
+                dropped = dropped.join(CausalContext.of(seenBy(message)).minus(brought(message)));
+            }
+        }
+        return dropped;
+    }
+
+    private CausalContext brought() {
+        return messages.stream().map(KeptMessages::brought).reduce(CausalContext.empty(), CausalContext::join);
+    }
+
+    private CausalContext events() {
+        CausalContext events = CausalContext.empty();
+        for (Message message : messages) {
+            if (message instanceof Message.AnyPush event) {
+                events = events.join(numbers(event));
+            }
+        }
+        return events;
+    }
+
+    /** Returns the messages that a peer at this version lacks, to be sent before the {@linkplain #receipt receipt}. */
+    public List<Message> missingAt(
+            VersionVector peerSaw,
+            Message.AnswerId answer,
+            Supplier<Message.AnswerId> largeRows,
+            UnaryOperator<Message.AnyPush> alone) {
+        List<Message> missing = new ArrayList<>();
+        List<Message.AnyPush> events = new ArrayList<>();
+        CausalContext before = CausalContext.empty();
+        for (Message message : messages) {
+            CausalContext known = before;
+            before = before.join(brought(message));
+            if (peerSaw.covers(seenBy(message))) {
+                continue;
+            }
+            if (message instanceof Message.AnyPush event) {
+                events.add(alone.apply(event));
+            } else if (message instanceof Message.Rows rows) {
+                flush(events, missing);
+                Message.Row row = leavingOut(known, rows.rows().get(0));
+                missing.addAll(
+                        otherPieces.containsKey(rows)
+                                ? pieces(rows, row, largeRows.get())
+                                : List.of(rows(answer, row, rows.header())));
+            }
+        }
+        flush(events, missing);
+        if (!peerSaw.covers(gone())) {
+            missing.add(absence(answer, name, gone()));
+        }
+        return missing;
+    }
+
+    /* dots that a row leaves out and no message contains were removed */
+    private static Message.Row leavingOut(CausalContext known, Message.Row row) {
+        CausalContext gone = row.leftOut().minus(known);
+        return gone.isEmpty() ? row : row.listing(row.leftOut().minus(gone));
+    }
+
+    /**
+     * Returns the event of the same origin that a peer needs before a kept one. It may be earlier than the author states, if the events in
+     * between were dropped with the empty object.
+     */
+    public long previous(Message.AnyPush event, Message.Part part) {
+        long previous = 0;
+        for (Message message : messages) {
+            if (message == event) {
+                break;
+            }
+            if (message instanceof Message.Rows rows) {
+                previous = Math.max(previous, rows.rows().get(0).clock().get(event.origin()));
+            } else if (message instanceof Message.AnyPush before
+                    && before.origin().equals(event.origin())) {
+                previous = Math.max(previous, partOf(before).last());
+            }
+        }
+        return Math.min(previous, part.previous());
+    }
+
+    private static void flush(List<Message.AnyPush> events, List<Message> missing) {
+        if (!events.isEmpty()) {
+            missing.add(new Message.Events(List.copyOf(events)));
+            events.clear();
+        }
+    }
+}

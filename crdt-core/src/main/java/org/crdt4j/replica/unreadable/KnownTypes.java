@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.unreadable;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.replica.store.SyncRules;
+import org.jspecify.annotations.Nullable;
+
+/** The types that a replica knows: the built-in ones and those of the application. Thread-safe. */
+public final class KnownTypes {
+
+    private final SyncRules rules;
+    private final Function<String, ? extends Optional<? extends CrdtType<?, ?, ?>>> builtin;
+    private final Map<String, CrdtType<?, ?, ?>> added = new ConcurrentHashMap<>();
+
+    public KnownTypes(
+            SyncRules rules,
+            Function<String, ? extends Optional<? extends CrdtType<?, ?, ?>>> builtin,
+            Collection<CrdtType<?, ?, ?>> types) {
+        this.rules = rules;
+        this.builtin = builtin;
+        types.forEach(this::add);
+    }
+
+    /** Adds an application type unless its name is taken. Returns whether it was added. */
+    public boolean add(CrdtType<?, ?, ?> type) {
+        return added.putIfAbsent(type.name(), type) == null;
+    }
+
+    /** Returns the type with a name, null if this replica has none. */
+    @Nullable
+    public CrdtType<?, ?, ?> get(String name) {
+        if (!rules.hasType(name)) {
+            return null;
+        }
+        CrdtType<?, ?, ?> type = added.get(name);
+        return type != null ? type : builtin.apply(name).orElse(null);
+    }
+
+    public IncompatibleTypeException unknown(String name) {
+        return new IncompatibleTypeException("this replica has no type '" + name
+                + "': register it with Replica.builder(...).type(...), or get a handle of such an object");
+    }
+
+    /** Returns the type that a peer or the storage names. */
+    public CrdtType<?, ?, ?> find(String name) {
+        CrdtType<?, ?, ?> type = get(name);
+        if (type == null) {
+            throw unknown(name);
+        }
+        return type;
+    }
+}

@@ -1,0 +1,408 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.unreadable;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Decoded;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.large.Assembly;
+import org.crdt4j.replica.large.WholeRow;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.FutureTimes;
+import org.crdt4j.replica.store.ObjectContext;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Reactions;
+import org.crdt4j.replica.sync.Replies;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the messages of unreadable objects, and decodes them as soon as possible. Guarded by the replica's lock. */
+public final class UnreadableObjects {
+
+    /* An object becomes unreadable with the first message that cannot be decoded; its previous state is then the first kept message. It is
+     * readable again when all messages can be decoded and all their dependencies have arrived. They are applied in the order of arrival to
+     * a new object, which treats the versions of their senders as seen.
+     *
+     * So the clock is always correct: all that is reflected on the object is in the messages. */
+
+    private static final WireFormat<CausalContext> CONTEXT = WireFormat.context();
+
+    private static final int MOST_REQUESTS = 16;
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final int MOST_LOGGED = 100;
+
+    /** A message about an unreadable object. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Kept(String name, String type, VersionVector clock, byte[] message) {}
+
+    private final String replica;
+    private final ReplicaState state;
+    private final KnownTypes types;
+
+    /** The missing types and classes that were logged. */
+    private final Set<String> logged = new HashSet<>();
+
+    public UnreadableObjects(String replica, ReplicaState state, KnownTypes types) {
+        this.replica = replica;
+        this.state = state;
+        this.types = types;
+    }
+
+    /** Returns the object of a row. A new one is not yet part of the replica. */
+    public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
+        return entryOf(row, state.objects().find(row.name()).orElse(null));
+    }
+
+    /** The same, for a caller that has already looked up the name. */
+    public ObjectEntry<?, ?, ?> entryOf(Message.Row row, @Nullable ObjectEntry<?, ?, ?> present) {
+        if (present != null) {
+            if (!present.type().name().equals(row.type())) {
+                throw row.incompatible(present.type());
+            }
+            return present;
+        }
+        CrdtType<?, ?, ?> type = types.get(row.type());
+        return type == null
+                ? prepare(row.name(), row.type(), new MutableCausalContext(), types.unknown(row.type()))
+                : state.prepare(row.name(), type);
+    }
+
+    /** Returns an event in a form that a peer can apply if it only has the kept messages of the objects. */
+    public static Message.AnyPush alone(Message.AnyPush event, ReplicaState state) {
+        List<Message.Part> parts = event.parts().stream()
+                .map(part -> {
+                    UnreadableEntry entry =
+                            state.objects().unreadable().get(part.row().name());
+                    long previous =
+                            entry == null ? part.previous() : entry.messages().previous(event, part);
+                    return new Message.Part(previous, part.last(), part.row());
+                })
+                .toList();
+        return event instanceof Message.Push push
+                ? new Message.Push(
+                        push.origin(), push.first(), push.last(), parts.get(0).previous(), push.row())
+                : new Message.AtomicPush(event.origin(), event.first(), event.last(), parts);
+    }
+
+    private UnreadableEntry prepare(String name, String typeName, MutableCausalContext clock, CrdtException reason) {
+        return new UnreadableEntry(name, typeName, new ObjectContext(state, clock), reason);
+    }
+
+    /* A type may only be missing until the application gets its first handle, so this is not a warning. */
+    private void log(UnreadableEntry entry) {
+        if (logged.size() < MOST_LOGGED
+                && logged.add(String.valueOf(entry.reason().getMessage()))) {
+            Level level = types.get(entry.type().name()) == null ? Level.INFO : Level.WARNING;
+            LOGGER.log(level, "{0}: {1}", replica, entry.refusal().getMessage());
+        }
+    }
+
+    /** Keeps a row that cannot be decoded. */
+    public void keep(
+            ObjectEntry<?, ?, ?> entry, WholeRow whole, VersionVector header, IncompatibleTypeException reason) {
+        Message.Row row = whole.row();
+        VersionVector before = entry.clock().vector();
+        CausalContext clock = CausalContext.of(row.clock());
+        boolean saysNothing = !row.leftOut().isEmpty() && row.leftOut().covers(clock);
+        UnreadableEntry kept = unreadable(entry, reason);
+        if (!saysNothing) {
+            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, row, header), whole.otherPieces());
+        }
+        kept.clock().addAll(clock);
+        state.reindex(kept, before);
+        readAgain(kept);
+    }
+
+    /** Keeps the part of an event on an object, if it cannot be decoded. */
+    public void keep(ObjectEntry<?, ?, ?> entry, Message.AnyPush event, Message.Part part, CrdtException reason) {
+        VersionVector before = entry.clock().vector();
+        UnreadableEntry kept = unreadable(entry, reason);
+        kept.add(event);
+        kept.clock().fill(event.origin(), part.last());
+        state.reindex(kept, before);
+        readAgain(kept);
+    }
+
+    private UnreadableEntry unreadable(ObjectEntry<?, ?, ?> entry, CrdtException reason) {
+        if (entry instanceof UnreadableEntry present) {
+            addNew(present);
+            return present;
+        }
+        UnreadableEntry kept = prepare(entry.name(), entry.type().name(), entry.clock(), reason);
+        if (state.objects().contains(entry)) {
+            WholeRow whole = encoded(entry);
+            VersionVector seen = state.version().join(entry.floor());
+            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, whole.row(), seen), whole.otherPieces());
+            state.replace(entry, kept);
+            log(kept);
+        } else {
+            addNew(kept);
+        }
+        return kept;
+    }
+
+    private WholeRow encoded(ObjectEntry<?, ?, ?> entry) {
+        Codec codec = state.codec();
+        try {
+            return WholeRow.of(
+                    entry.row(VersionVector.empty(), codec.upTo(codec.limits().maxMessageBytes() / 2)));
+        } catch (LimitExceededException tooLarge) {
+            List<byte[]> contents = new ArrayList<>();
+            entry.pieces(VersionVector.empty(), codec, null).forEachRemaining(piece -> contents.add(piece.content()));
+            return WholeRow.of(
+                    new Message.Row(
+                            entry.name(),
+                            entry.type().name(),
+                            entry.clock().vector(),
+                            CausalContext.empty(),
+                            new byte[0]),
+                    contents);
+        }
+    }
+
+    /* content that was received earlier and dropped must not return */
+    private void addNew(UnreadableEntry entry) {
+        if (!state.objects().contains(entry)) {
+            if (!state.received().floor().isEmpty()) {
+                entry.add(KeptMessages.absence(
+                        KeptMessages.NO_ANSWER, entry.name(), state.received().floor()));
+            }
+            state.add(entry);
+            log(entry);
+        }
+    }
+
+    /**
+     * Returns the dependencies of an event on other replicas. The delta of a causal type starts with its context, whatever follows. Other
+     * contents rarely parse as a context of known replicas; if one does, the event arrives again with a whole state.
+     */
+    public CausalContext contextOf(byte[] content, ReplicaId author) {
+        CausalContext[] context = {CausalContext.empty()};
+        WireFormat<Boolean> beginning = new WireFormat<>() {
+            @Override
+            public void write(Boolean value, WireOutput out) {}
+
+            @Override
+            public Boolean read(WireInput in) {
+                context[0] = CONTEXT.read(in);
+                return true;
+            }
+        };
+        try {
+            state.codec().decode(beginning, content);
+        } catch (CrdtException rest) {
+            // bytes are left over, or this is not a context
+        }
+        boolean isContext = context[0].origins().stream()
+                .anyMatch(origin -> origin.equals(author) || state.received().max(origin) > 0);
+        return isContext ? context[0] : CausalContext.empty();
+    }
+
+    private List<String> withLongMessages() {
+        return state.objects().unreadable().values().stream()
+                .filter(entry ->
+                        entry.messages().isLong(state.settings().batchLimits().rowBytes()))
+                .map(ObjectEntry::name)
+                .limit(MOST_REQUESTS)
+                .toList();
+    }
+
+    /** Asks a peer for its identity if a whole state would replace many messages: a range can only be requested from the sender of an answer. */
+    public List<byte[]> askFor(List<byte[]> answer, Replies replies) {
+        if (!withLongMessages().isEmpty()) {
+            answer.add(replies.pullRows());
+        }
+        return answer;
+    }
+
+    /** Requests the whole state of the objects for which many messages are kept. */
+    public Reaction askFor(ReplicaId peer, Replies replies) {
+        Message.AnswerId answer = new Message.AnswerId(peer, 0);
+        return Reactions.replying(withLongMessages().stream()
+                .map(name -> replies.rangePull(new Message.Range(answer, name, name + '\0', VersionVector.empty())))
+                .toList());
+    }
+
+    /** Restores a stored message of an unreadable object. */
+    public void restore(Kept stored) {
+        ObjectEntry<?, ?, ?> present = state.objects().find(stored.name()).orElse(null);
+        UnreadableEntry entry = present instanceof UnreadableEntry kept
+                ? kept
+                : prepare(stored.name(), stored.type(), new MutableCausalContext(), types.unknown(stored.type()));
+        entry.restore(state.codec().decode(MessageFormat.INSTANCE, stored.message()));
+        if (present == null) {
+            entry.clock().addAll(CausalContext.of(stored.clock()));
+            state.add(entry);
+            state.reindex(entry, VersionVector.empty());
+        }
+    }
+
+    /** Decodes the restored objects that are readable, and logs the others. */
+    public void restored() {
+        readAll();
+        state.objects().unreadable().values().forEach(this::log);
+    }
+
+    /** Records a type that is used here. Returns whether objects may have become readable. */
+    public boolean isNewTo(CrdtType<?, ?, ?> type) {
+        return types.add(type) && !state.objects().unreadable().isEmpty();
+    }
+
+    /** Decodes all objects that are readable now. */
+    public void readAll() {
+        List.copyOf(state.objects().unreadable().values()).forEach(this::readAgain);
+    }
+
+    /** Returns the object, decoded if that is now possible. */
+    public ObjectEntry<?, ?, ?> read(ObjectEntry<?, ?, ?> entry) {
+        if (entry instanceof UnreadableEntry unreadable) {
+            readAgain(unreadable);
+            return state.objects().find(entry.name()).orElse(entry);
+        }
+        return entry;
+    }
+
+    /* does not retry for the same reason */
+    private void readAgain(UnreadableEntry entry) {
+        CrdtType<?, ?, ?> type = types.get(entry.type().name());
+        if (type == null || !entry.beginReading()) {
+            return;
+        }
+        try {
+            read(entry, type);
+        } catch (CrdtException reason) {
+            entry.because(reason);
+        }
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void read(UnreadableEntry entry, CrdtType<T, D, C> type) {
+        Reading<T, D, C> reading = new Reading<>(entry, type);
+        entry.messages().all().forEach(reading::decode);
+        reading.checkComplete();
+        reading.apply();
+    }
+
+    /** While an object is assembled, only its own clock and the versions of the messages' senders count as seen. */
+    private static final class Assembled extends ObjectContext {
+
+        private @Nullable VersionVector sendersSaw = VersionVector.empty();
+
+        Assembled(ReplicaState state) {
+            super(state, new MutableCausalContext());
+        }
+
+        @Override
+        public DotCover seen() {
+            VersionVector only = sendersSaw;
+            return only == null ? super.seen() : only.or(context());
+        }
+
+        void seeAlso(VersionVector version) {
+            sendersSaw = sendersSaw == null ? version : sendersSaw.join(version);
+        }
+
+        void complete() {
+            if (sendersSaw != null) {
+                raiseFloor(sendersSaw);
+            }
+            sendersSaw = null;
+        }
+    }
+
+    /** Assembles an object from messages: all are decoded before the first is applied. */
+    private final class Reading<T extends Crdt<D, C>, D extends Delta<D>, C> {
+
+        private final UnreadableEntry unreadable;
+        private final KeptMessages messages;
+        private final Assembled context = new Assembled(state);
+        private final ObjectEntry<T, D, C> entry;
+        private final List<Runnable> steps = new ArrayList<>();
+        private CausalContext needed = CausalContext.empty();
+        private HybridTimestamp latest = HybridTimestamp.ZERO;
+
+        Reading(UnreadableEntry unreadable, CrdtType<T, D, C> type) {
+            this.unreadable = unreadable;
+            this.messages = unreadable.messages();
+            this.entry = ObjectEntry.of(unreadable.name(), type, context);
+        }
+
+        void decode(Message message) {
+            HybridTimestamp limit = state.settings().clock().latestAcceptable();
+            if (message instanceof Message.AnyPush event) {
+                D delta = noted(entry.decodeDelta(messages.partOf(event).row(), state.codec(), limit));
+                needed = needed.join(entry.contextOf(delta));
+                steps.add(() -> entry.joinDelta(delta));
+                return;
+            }
+            VersionVector senderSaw = messages.seenBy(message);
+            if (message instanceof Message.Rows rows) {
+                Message.Row row = rows.rows().get(0);
+                D content = decode(row, messages.contentsOf(rows), limit);
+                steps.add(() -> entry.join(row, content, senderSaw));
+            } else {
+                steps.add(() -> entry.joinAbsence(senderSaw));
+            }
+            steps.add(() -> context.seeAlso(senderSaw));
+        }
+
+        private D decode(Message.Row row, List<byte[]> contents, HybridTimestamp limit) {
+            if (contents.size() == 1) {
+                return noted(entry.decode(row, state.codec(), limit));
+            }
+            Assembly<D> assembly =
+                    Assembly.of(entry.name(), entry.type(), state.settings().secret());
+            for (byte[] content : contents) {
+                assembly.add(noted(entry.decode(WholeRow.withContent(row, content), state.codec(), limit)));
+            }
+            return assembly.whole(row.clock());
+        }
+
+        private D noted(Decoded<D> decoded) {
+            latest = decoded.latestTimestamp().compareTo(latest) > 0 ? decoded.latestTimestamp() : latest;
+            return decoded.value();
+        }
+
+        /** Refuses an object if a dependency of an event has not arrived. */
+        void checkComplete() {
+            for (ReplicaId origin : needed.origins()) {
+                long known = Math.max(
+                        state.received().contiguous(origin), unreadable.clock().contiguous(origin));
+                if (needed.max(origin) > known) {
+                    throw new IncompatibleTypeException("it builds on event " + needed.max(origin) + " of replica "
+                            + origin + ", which has not arrived: it becomes readable with that event");
+                }
+            }
+        }
+
+        void apply() {
+            FutureTimes.note(state.settings().clock(), entry, latest);
+            state.objects().observe(entry);
+            steps.forEach(Runnable::run);
+            entry.clock().addAll(unreadable.clock().snapshot());
+            context.complete();
+            state.replace(unreadable, entry);
+        }
+    }
+}

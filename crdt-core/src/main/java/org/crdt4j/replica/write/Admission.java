@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.write;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Tagged;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.op.OperationLog;
+import org.crdt4j.replica.large.DeltaSplitter;
+import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects, before any change, values and updates that could not be sent or that peers would refuse. Thread-safe.
+ *
+ * @param codec encodes everything that is sent
+ * @param clock the replica's
+ * @param id the replica
+ * @param object the name of the object to change
+ */
+public record Admission(Codec codec, HybridClock clock, ReplicaId id, String object) {
+
+    /* the overhead of a message for names, dots and times; the object's name adds up to three bytes per character */
+    private static final int OVERHEAD = 512;
+
+    /* a short text takes up to three bytes per character, and a short header */
+    private static final int SHORT_TEXT = 64;
+    private static final int SHORT_BYTES = 4 * SHORT_TEXT;
+
+    private static final WireFormat<Object> KEY = new WireFormat<>() {
+        @Override
+        public void write(Object key, WireOutput out) {
+            out.writeKey(key);
+        }
+
+        @Override
+        public Object read(WireInput in) {
+            return in.readKey();
+        }
+    };
+
+    /** Returns the admission for another object. */
+    public Admission of(String name) {
+        return new Admission(codec, clock, id, name);
+    }
+
+    /** Rejects a value that is too large or whose class the codec does not know. Returns whether it is known to be short. */
+    public boolean checkValue(@Nullable Object value) {
+        boolean isShort = isSurelySendable(Objects.requireNonNull(value, "value"));
+        if (!isShort) {
+            check(WireFormat.value(), value);
+        }
+        return isShort;
+    }
+
+    /** Rejects an element or key that is too large, or whose class is unknown to the codec or does not define equality. Returns whether it is known to be short. */
+    public boolean checkKey(@Nullable Object key) {
+        boolean isShort = isSurelySendable(Objects.requireNonNull(key, "key"));
+        if (!isShort) {
+            check(KEY, key);
+        }
+        return isShort;
+    }
+
+    /* Whether a value is an integer or a short text, far below the limits. Most values are, and need not be encoded for the check. */
+    private boolean isSurelySendable(Object value) {
+        if (codec.limits().maxValueBytes() < SHORT_BYTES || mostBytes() < SHORT_BYTES) {
+            return false;
+        }
+        return value instanceof Integer || value instanceof Long || (value instanceof String text && isShort(text));
+    }
+
+    private static boolean isShort(String text) {
+        if (text.length() > SHORT_TEXT) {
+            return false;
+        }
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) >= Character.MIN_SURROGATE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int mostBytes() {
+        int longest = codec.limits().maxMessageBytes();
+        return longest - Math.min(OVERHEAD, longest / 4) - 3 * object.length();
+    }
+
+    private void check(WireFormat<Object> format, Object value) {
+        int most = mostBytes();
+        int length;
+        try {
+            length = codec.encode(format, value).length;
+        } catch (LimitExceededException refusal) {
+            throw tooLarge(format, value, most);
+        }
+        if (length > most) {
+            throw tooLarge(format, value, most);
+        }
+    }
+
+    private LimitExceededException tooLarge(WireFormat<Object> format, Object value, int mostInMessage) {
+        Limits limits = codec.limits();
+        boolean isOfValues = limits.maxValueBytes() < mostInMessage;
+        int most = isOfValues ? limits.maxValueBytes() : Math.max(0, mostInMessage);
+        Limits none = limits.withMaxMessageBytes(Integer.MAX_VALUE).withMaxValueBytes(Integer.MAX_VALUE);
+        int length;
+        try {
+            length = codec.with(none).encode(format, value).length;
+        } catch (LimitExceededException other) { // it is too deep, or has too many items
+            return new LimitExceededException("'" + object + "' cannot take this value: " + other.getMessage());
+        }
+        return new LimitExceededException(
+                "a value of " + length + " bytes for '" + object + "', which takes up to " + most
+                        + ": divide it, or raise " + (isOfValues ? "maxValueBytes" : "maxMessageBytes")
+                        + " at every replica");
+    }
+
+    /**
+     * Rejects an update that could not be sent. Withdrawing it later would lose the values that it replaced, and is impossible for a type
+     * without dots. So the update is tried on an empty object, and its delta, or each part of it, is encoded in the largest message that it
+     * could need.
+     */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void checkUpdate(
+            CrdtType<T, D, C> type, Consumer<? super T> mutators) {
+        T trial = type.create(ReplicaContext.of(id, new HybridClock(() -> Instant.EPOCH)));
+        D delta = trial.inOneDelta(() -> mutators.accept(trial));
+        checkContent(type, delta);
+    }
+
+    /** Rejects an operation that could not be sent, before it is made. */
+    public <O, S extends Delta<S>> void checkOperation(CrdtType<?, OperationLog<O, S>, ?> type, O operation) {
+        Dot last = new Dot(id, Long.MAX_VALUE);
+        Tagged<O> tagged = new Tagged<>(operation, last, VersionVector.empty(), clock.latestAcceptable());
+        OperationLog<O, S> log =
+                OperationLog.of(type.bottom().base(), List.of(new OperationLog.Logged<>(last, tagged)));
+        checkContent(type, log);
+    }
+
+    /** Adds the name of the object to an exception. */
+    public static RuntimeException named(String object, RuntimeException refusal) {
+        return refusal instanceof LimitExceededException
+                ? new LimitExceededException("'" + object + "' cannot be changed like this: " + refusal.getMessage())
+                : refusal;
+    }
+
+    private <D extends Delta<D>> void checkContent(CrdtType<?, D, ?> type, D delta) {
+        try {
+            DeltaSplitter<D> parts = new DeltaSplitter<>(type, delta, codec, BatchLimits.STANDARD, null);
+            while (parts.hasNext()) {
+                checkPart(type, parts.next());
+            }
+        } catch (LimitExceededException refusal) {
+            throw named(object, refusal);
+        }
+    }
+
+    private void checkPart(CrdtType<?, ?, ?> type, byte[] content) {
+        Message.Row row = new Message.Row(object, type.name(), VersionVector.empty(), CausalContext.empty(), content);
+        codec.encode(
+                MessageFormat.INSTANCE, new Message.Push(id, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE - 1, row));
+    }
+
+    /** Rejects a time so late that peers would refuse the write and all later ones. */
+    public void checkTime(HybridTimestamp time) {
+        HybridTimestamp latest = clock.latestAcceptable();
+        if (Objects.requireNonNull(time, "time").compareTo(latest) > 0) {
+            throw new IllegalArgumentException("the time " + time + " of a write is later than " + latest
+                    + ", the latest that peers accept: give it in milliseconds, and set the clock right");
+        }
+    }
+}

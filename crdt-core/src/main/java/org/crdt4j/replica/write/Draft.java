@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.write;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.store.DotlessEntry;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of a transaction so far. Guarded by the replica's lock. */
+public final class Draft {
+
+    /* All changes are made to copies. The deltas are joined into the objects only on success, so no rollback is needed. The updating thread holds
+     * the lock throughout. */
+
+    private final ReplicaState state;
+    private final ObjectLookup entries;
+    private final Map<String, Change<?, ?, ?>> changes = new LinkedHashMap<>();
+    private boolean mutating;
+    private boolean over;
+    private boolean hasNewTypes;
+
+    Draft(ReplicaState state, ObjectLookup entries) {
+        this.state = state;
+        this.entries = entries;
+    }
+
+    /** An object, its copy, and the deltas of the copy. */
+    static final class Change<T extends Crdt<D, C>, D extends Delta<D>, C> {
+
+        final ObjectEntry<T, D, C> entry;
+        final ObjectEntry<T, D, C> copy;
+        private final List<D> deltas = new ArrayList<>();
+        /* whether the copy may have changes that the deltas lack */
+        private boolean isDamaged;
+
+        private Change(ObjectEntry<T, D, C> entry, ObjectEntry<T, D, C> copy) {
+            this.entry = entry;
+            this.copy = copy;
+        }
+
+        private void update(Consumer<? super T> mutators) {
+            Throwable[] failure = new Throwable[1];
+            D delta = copy.crdt().inOneDelta(() -> {
+                try {
+                    mutators.accept(copy.crdt());
+                } catch (RuntimeException | Error thrown) {
+                    failure[0] = thrown;
+                }
+            });
+            deltas.add(delta);
+            isDamaged |= failure[0] != null
+                    && !(copy instanceof DotlessEntry<T, D, C> dotless && dotless.isIntactAfter(failure[0]));
+            if (failure[0] instanceof Error error) {
+                throw error;
+            } else if (failure[0] instanceof RuntimeException exception) {
+                throw exception;
+            }
+        }
+
+        private void end(boolean isApplied) {
+            if (entry instanceof DotlessEntry<T, D, C> dotless && !isDamaged && (isApplied || isUnchanged())) {
+                dotless.returnCopy(copy);
+            }
+        }
+
+        private boolean isUnchanged() {
+            return deltas.stream().allMatch(Delta::isBottom)
+                    && entry.clock().snapshot().covers(copy.clock().snapshot());
+        }
+
+        /** Returns the join of all deltas. They are joined in pairs, so that many small changes do not take quadratic time. */
+        D delta() {
+            List<D> left = new ArrayList<>(deltas);
+            while (left.size() > 1) {
+                List<D> joined = new ArrayList<>();
+                for (int index = 0; index < left.size(); index += 2) {
+                    joined.add(index + 1 < left.size() ? left.get(index).join(left.get(index + 1)) : left.get(index));
+                }
+                left = joined;
+            }
+            return left.isEmpty() ? entry.type().bottom() : left.get(0);
+        }
+    }
+
+    /** Records a type that the transaction uses. */
+    public void know(CrdtType<?, ?, ?> type) {
+        hasNewTypes |= entries.isNewTo(type);
+    }
+
+    /** Runs a query on an object, with the changes so far. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C, R> R read(
+            String object, CrdtType<T, D, C> type, Function<? super T, ? extends R> query) {
+        ObjectEntry<T, D, C> copy = find(object, type);
+        ObjectEntry<T, D, C> entry = copy != null ? copy : entries.entry(object, type);
+        return reading(() -> entry.hold(query));
+    }
+
+    /** Runs mutators on the copy of an object. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
+            String object, CrdtType<T, D, C> type, Consumer<? super T> mutators) {
+        mutating(() -> change(object, type).update(mutators));
+    }
+
+    /** Removes all content from the copy of an object. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(String object, CrdtType<T, D, C> type) {
+        mutating(() -> {
+            Change<T, D, C> change = change(object, type);
+            change.deltas.add(change.copy.delete());
+        });
+    }
+
+    Iterable<Change<?, ?, ?>> changes() {
+        return changes.values();
+    }
+
+    /** Whether other objects may have become readable through a type that was first used here. */
+    public boolean hasNewTypes() {
+        return hasNewTypes;
+    }
+
+    /** Ends the transaction; the argument says whether the objects have joined its deltas. */
+    void end(boolean isApplied) {
+        over = true;
+        changes.values().forEach(change -> change.end(isApplied));
+        changes.clear();
+    }
+
+    /** Refuses the use of a transaction that has ended. */
+    public void checkGoingOn() {
+        if (over) {
+            throw new IllegalStateException(
+                    "what belongs to an update(tx -> ...) is for its thread, and only until it ends:"
+                            + " get a handle from the replica");
+        }
+    }
+
+    /** Returns the state of the object inside this transaction, if it was used. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> find(
+            String object, CrdtType<T, D, C> type) {
+        Change<?, ?, ?> change = changes.get(object);
+        if (change == null) {
+            return null;
+        }
+        return change.copy.as(type);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Change<T, D, C> change(
+            String object, CrdtType<T, D, C> type) {
+        checkGoingOn();
+        Change<?, ?, ?> present = changes.get(object);
+        if (present != null) {
+            present.entry.as(type);
+            return (Change<T, D, C>) present;
+        }
+        ObjectEntry<T, D, C> entry = entries.entry(object, type);
+        ObjectEntry<T, D, C> copy =
+                entry instanceof DotlessEntry<T, D, C> dotless ? dotless.borrowCopy(state) : state.copy(entry);
+        Change<T, D, C> change = new Change<>(entry, copy);
+        changes.put(object, change);
+        return change;
+    }
+
+    /* while application code changes or reads one object, it must not change any other */
+    private void mutating(Runnable mutation) {
+        checkGoingOn();
+        if (mutating) {
+            throw new IllegalStateException(
+                    "other objects are read-only inside read(...) and update(...): make the calls one after the other");
+        }
+        mutating = true;
+        state.identity().setUpdating(true);
+        try {
+            mutation.run();
+        } finally {
+            state.identity().setUpdating(false);
+            mutating = false;
+        }
+    }
+
+    /** Merges the content of an object at a diverged peer. Returns whether it differed. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean unite(ObjectEntry<T, D, C> theirs) {
+        boolean[] differs = new boolean[1];
+        mutating(() -> {
+            Change<T, D, C> change = change(theirs.name(), theirs.type());
+            D delta = change.copy.unite(theirs);
+            change.deltas.add(delta);
+            differs[0] = !delta.isBottom();
+        });
+        return differs[0];
+    }
+
+    /** Discards all changes. */
+    public void forget() {
+        changes.clear();
+    }
+
+    private <R> R reading(Supplier<R> query) {
+        checkGoingOn();
+        boolean within = mutating;
+        boolean updating = state.identity().isUpdating();
+        mutating = true;
+        state.identity().setUpdating(false);
+        try {
+            return query.get();
+        } finally {
+            state.identity().setUpdating(updating);
+            mutating = within;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.write;
+
+import java.util.function.Consumer;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+
+/** Finds the object that the application means by a name and a type, for a handle or a transaction. Guarded by the replica's lock. */
+public final class ObjectLookup {
+
+    private final ReplicaState state;
+    private final UnreadableObjects unreadable;
+
+    public ObjectLookup(ReplicaState state, UnreadableObjects unreadable) {
+        this.state = state;
+        this.unreadable = unreadable;
+    }
+
+    /** Returns an object. One that does not exist yet is prepared, and added with its first event. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
+            String object, CrdtType<T, D, C> type) {
+        ObjectEntry<?, ?, ?> present = state.objects().get(object);
+        if (present == null) {
+            ObjectEntry<T, D, C> entry = state.prepare(object, type);
+            state.objects().observe(entry);
+            return entry;
+        }
+        return unreadable.read(present).as(type);
+    }
+
+    /** Records a type that is used. Returns whether objects may have become readable. Needs no lock. */
+    public boolean isNewTo(CrdtType<?, ?, ?> type) {
+        return unreadable.isNewTo(type);
+    }
+
+    /** Reads the objects whose types are known by now. */
+    public void readAll() {
+        unreadable.readAll();
+    }
+
+    /** Returns the checks for the values of an object. Needs no lock. */
+    public Admission admission(String object) {
+        return new Admission(state.codec().plain(), state.settings().clock(), state.id(), object);
+    }
+
+    /** Returns mutators of the application whose values are checked before they are put into an object. */
+    public <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
+        return crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt));
+    }
+
+    /** Begins a transaction. */
+    public Draft begin() {
+        return new Draft(state, this);
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.write;
+
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.listen.CallbackQueue;
+import org.crdt4j.replica.listen.Callbacks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lock for all changes of a replica: one at a time, only while the replica is open, and never from inside a query or an update.
+ * Callbacks are delivered after the lock is released.
+ */
+public final class ReplicaLock {
+
+    public final Object lock = new Object();
+    public final Callbacks calls;
+    private final String name;
+    private final Journal journal;
+    private final Lock closing = new ReentrantLock();
+
+    /* The thread that holds the lock. Written under the lock; read without it, since a thread only checks whether it is itself. */
+    private @Nullable Thread inside;
+
+    private boolean busy;
+    private boolean closed;
+
+    public ReplicaLock(String name, Journal journal, Callbacks calls) {
+        this.name = name;
+        this.journal = journal;
+        this.calls = calls;
+    }
+
+    /** Records whether application code is running that may only read. */
+    void setBusy(boolean isBusy) {
+        busy = isBusy;
+    }
+
+    /** Whether a thread that does not already hold the lock can change the replica. */
+    public boolean isOpen() {
+        synchronized (lock) {
+            return !closed && !journal.hasFailed() && !busy;
+        }
+    }
+
+    /** Whether the calling thread is already inside a change or a query. Needs no lock. */
+    public boolean isInside() {
+        return inside == Thread.currentThread();
+    }
+
+    /** Makes a change of the application, then calls listeners and push sinks. */
+    public <R> R changing(Supplier<R> action) {
+        return changing(action, false);
+    }
+
+    /* Inside an update or a query, the action is refused and nothing is called, since the lock is still held. */
+    public <R> R changing(Supplier<R> action, boolean fromPeer) {
+        List<CallbackQueue> due = List.of();
+        R result;
+        try {
+            synchronized (lock) {
+                checkReady();
+                try {
+                    result = inside(action);
+                } finally {
+                    due = calls.withNewCalls();
+                }
+            }
+        } finally {
+            for (int index = 0; index < due.size(); index++) {
+                due.get(index).deliver(fromPeer);
+            }
+        }
+        journal.force();
+        journal.work(!fromPeer);
+        return result;
+    }
+
+    /** Runs application code that may only read. */
+    public <R> R reading(Supplier<R> query) {
+        synchronized (lock) {
+            boolean within = busy;
+            busy = true;
+            try {
+                return inside(query);
+            } finally {
+                busy = within;
+            }
+        }
+    }
+
+    private <R> R inside(Supplier<R> action) {
+        Thread before = inside;
+        inside = Thread.currentThread();
+        try {
+            return action.get();
+        } finally {
+            inside = before;
+        }
+    }
+
+    /** Refuses further changes, runs an action under the lock, and closes the storage. Returns when that is closed, by any thread. */
+    public void close(Runnable last) {
+        synchronized (lock) {
+            checkNotWithin();
+        }
+        closing.lock(); // not the monitor: a virtual thread that waits for the disk would pin its carrier
+        try {
+            synchronized (lock) {
+                if (closed) {
+                    return;
+                }
+                closed = true;
+                last.run();
+            }
+            journal.close();
+        } finally {
+            closing.unlock();
+        }
+        calls.awaitLeftCalls();
+    }
+
+    public void checkReady() {
+        if (closed) {
+            throw new IllegalStateException("replica '" + name
+                    + "' is closed: it can still be read, but to change it or to listen to it, open it again");
+        }
+        if (journal.hasFailed()) {
+            throw new IllegalStateException("the storage of replica '" + name
+                    + "' has failed: open the replica again when the reason is gone ("
+                    + journal.failure().orElse("unknown") + ")");
+        }
+        checkNotWithin();
+    }
+
+    private void checkNotWithin() {
+        if (busy) {
+            throw new IllegalStateException("replica '" + name + "' is read-only inside read(...) and update(...):"
+                    + " make the calls one after the other, or change several objects together with the handles of"
+                    + " update(tx -> ...)");
+        }
+    }
+}

@@ -1,0 +1,444 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.write;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.codec.Limits;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.LocalEvent;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.large.LargeUpdates;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.listen.Sinks;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.UnwrittenEvent;
+import org.crdt4j.replica.store.DotlessEntry;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectContext;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Replies;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the application's changes into events. Guarded by the replica's lock; sinks are called without it. */
+public final class Updates {
+
+    /* An update is always one event: it takes all numbers that its mutators allocate, or one if they allocate none. So nothing else may
+     * allocate a number while they run. If they throw, their earlier changes stay and are sent. Content that cannot be encoded can never
+     * be sent, so it must not stay. */
+
+    /* an upper bound for a delta of two short values */
+    private static final int SHORT_CONTENT = 1 << 10;
+
+    private final ReplicaState state;
+    private final ReplicaLock replicaLock;
+    private final Replies replies;
+    private final Journal journal;
+    private final Listeners listeners;
+    private final Sinks<LocalEvent> sinks;
+    private final LargeUpdates large;
+
+    public Updates(ReplicaState state, ReplicaLock replicaLock, Replies replies, Journal journal, Listeners listeners) {
+        this.state = state;
+        this.replicaLock = replicaLock;
+        this.replies = replies;
+        this.journal = journal;
+        this.listeners = listeners;
+        sinks = new Sinks<>(replicaLock.calls);
+        large = new LargeUpdates(state, journal);
+    }
+
+    /** Runs mutators and captures their exception, since their earlier changes stay. */
+    private static final class Attempt<T> implements Runnable {
+
+        private final T live;
+        private final Consumer<? super T> mutators;
+        private @Nullable Throwable failure;
+
+        Attempt(T live, Consumer<? super T> mutators) {
+            this.live = live;
+            this.mutators = mutators;
+        }
+
+        @Override
+        public void run() {
+            try {
+                mutators.accept(live);
+            } catch (RuntimeException | Error thrown) {
+                failure = thrown;
+            }
+        }
+
+        void throwFailure() {
+            if (failure instanceof Error error) {
+                throw error;
+            } else if (failure instanceof RuntimeException exception) {
+                throw exception;
+            }
+        }
+    }
+
+    /** Adds a sink; one for confirmed events only gets none while earlier ones are unconfirmed and unsent. */
+    public Subscription addSink(Consumer<? super LocalEvent> sink, boolean onlyConfirmed) {
+        Objects.requireNonNull(sink, "sink");
+        synchronized (replicaLock.lock) {
+            replicaLock.checkReady();
+            return onlyConfirmed ? sinks.add(sink, state.unconfirmed::areUnsent) : sinks.add(sink);
+        }
+    }
+
+    public boolean hasSinks() {
+        return !sinks.isEmpty();
+    }
+
+    /** Runs mutators and makes their changes one event. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void update(
+            ObjectEntry<T, D, C> entry, Consumer<? super T> mutators) {
+        Step<T, D, C> step = new Step<>(entry);
+        Attempt<T> attempt = new Attempt<>(entry.crdt(), mutators);
+        try {
+            begin(entry);
+            D delta = entry.crdt().inOneDelta(attempt);
+            changed(entry, delta, attempt.failure);
+            record(step, delta);
+        } finally {
+            end();
+        }
+        attempt.throwFailure();
+    }
+
+    /** Runs one mutator of this library, and makes the delta that it returns an event. That is known to be short and sendable. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateSmall(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+        Step<T, D, C> step = new Step<>(entry);
+        try {
+            begin(entry);
+            D delta = deltaOf(step, mutator);
+            changed(entry, delta, null);
+            if (!recordUnwritten(step, delta)) {
+                record(step, delta);
+            }
+        } finally {
+            end();
+        }
+    }
+
+    /* A mutator that fails after it has taken a number may have changed the object, for example if a report compares a value whose equals throws. */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> D deltaOf(Step<T, D, C> step, Mutator<T, D> mutator) {
+        try {
+            return mutator.change(step.entry.crdt());
+        } catch (RuntimeException | Error failure) {
+            if (step.entry instanceof DotlessEntry<T, D, C> dotless) {
+                dotless.dropSpare();
+            }
+            if (state.identity().lastEvent() > step.eventBefore) {
+                record(step, step.entry.crdt().deltaSince(state.version()));
+            }
+            throw failure;
+        }
+    }
+
+    /* keeps the copy for transactions in step */
+    private static <T extends Crdt<D, C>, D extends Delta<D>, C> void changed(
+            ObjectEntry<T, D, C> entry, D delta, @Nullable Throwable failure) {
+        if (entry instanceof DotlessEntry<T, D, C> dotless) {
+            if (failure == null || dotless.isIntactAfter(failure)) {
+                dotless.changedBy(delta);
+            } else {
+                dotless.dropSpare();
+            }
+        }
+    }
+
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(ObjectEntry<T, D, C> entry) {
+        Step<T, D, C> step = new Step<>(entry);
+        try {
+            begin(entry);
+            record(step, entry.delete());
+        } finally {
+            end();
+        }
+    }
+
+    private void begin(ObjectEntry<?, ?, ?> entry) {
+        replicaLock.setBusy(true);
+        state.visibility().close(entry);
+        state.identity().setUpdating(true);
+        listeners.changesAreLocal(true);
+    }
+
+    private void end() {
+        listeners.changesAreLocal(false);
+        state.visibility().publish();
+        state.identity().setUpdating(false);
+        replicaLock.setBusy(false);
+    }
+
+    /** The state before an update of one object. */
+    private final class Step<T extends Crdt<D, C>, D extends Delta<D>, C> {
+
+        final ObjectEntry<T, D, C> entry;
+        final long eventBefore = state.identity().lastEvent();
+        final long clockBefore;
+        final @Nullable D stateBefore;
+
+        Step(ObjectEntry<T, D, C> entry) {
+            this.entry = entry;
+            this.clockBefore = entry.clock().contiguous(state.id());
+            this.stateBefore = entry instanceof DotlessEntry<T, D, C> dotless ? dotless.smallState() : null;
+        }
+
+        boolean isNothing(D delta) {
+            return state.identity().lastEvent() == eventBefore && delta.isBottom();
+        }
+
+        /** Returns the origin's previous event on this object. One that was dropped with the object is at or below the floor. */
+        long previous() {
+            return Math.max(clockBefore, state.received().floor().get(state.id()));
+        }
+
+        /** Returns the last number of the event, whether the mutators have allocated numbers or not. */
+        long last() {
+            return Math.max(state.identity().lastEvent(), eventBefore + 1);
+        }
+    }
+
+    /* If no storage or sink needs the event now, it is only encoded when a peer requests it. */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean recordUnwritten(Step<T, D, C> step, D delta) {
+        ObjectEntry<T, D, C> entry = step.entry;
+        if (!journal.keepsNothing()
+                || !sinks.isEmpty()
+                || step.isNothing(delta)
+                || !isShort(entry.name(), entry.type().name(), SHORT_CONTENT)) {
+            return false;
+        }
+        state.history()
+                .recent()
+                .add(new UnwrittenEvent<>(
+                        state.id(),
+                        step.eventBefore + 1,
+                        step.last(),
+                        step.previous(),
+                        entry.name(),
+                        entry.type(),
+                        delta,
+                        state.codec().plain()));
+        state.recordLocal(entry, delta, step.eventBefore, step.clockBefore);
+        state.counters().add(Metric.LOCAL_EVENTS);
+        listeners.flush();
+        return true;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void record(Step<T, D, C> step, D delta) {
+        if (step.isNothing(delta)) {
+            listeners.flush(); // nothing for peers, but listeners may get expired entries
+            return;
+        }
+        ObjectEntry<T, D, C> entry = step.entry;
+        D recorded = delta;
+        RuntimeException refused = null;
+        Announcement push;
+        try {
+            push = push(step, delta);
+        } catch (IllegalArgumentException | CrdtException refusal) {
+            if (refusal instanceof LimitExceededException && large.isDivisible(entry, delta, step.clockBefore)) {
+                recordInPieces(step, delta);
+                return;
+            }
+            recorded = withdraw(step, delta);
+            refused = Admission.named(entry.name(), refusal);
+            push = push(step, recorded);
+        }
+        keep(step, recorded, push);
+        announce(push);
+        if (refused != null) {
+            throw refused;
+        }
+    }
+
+    /* peers only get a digest, and fetch the update with an answer */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordInPieces(Step<T, D, C> step, D delta) {
+        state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
+        state.visibility().publish();
+        large.keep(step.entry, delta, step.clockBefore);
+        state.counters().add(Metric.LOCAL_EVENTS);
+        tell(step.eventBefore + 1, () -> replies.digest(false), false);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> D withdraw(Step<T, D, C> step, D delta) {
+        ObjectEntry<T, D, C> entry = step.entry;
+        if (entry instanceof DotlessEntry<T, D, C> dotless && entry.operations().isEmpty()) {
+            ObjectContext surroundings = new ObjectContext(state, entry.clock());
+            D rest = dotless.withdraw(delta, step.stateBefore, surroundings, state.codec());
+            listeners.observe(entry);
+            return rest;
+        }
+        return entry.withdraw(delta, state.id(), step.eventBefore + 1);
+    }
+
+    /* A sendable event. It is encoded when the storage or a sink needs it, or immediately if encoding could fail. */
+    private final class Announcement implements Supplier<byte[]> {
+
+        final Message.AnyPush event;
+        private byte @Nullable [] message;
+
+        Announcement(Message.AnyPush event) {
+            this.event = event;
+            if (!(event instanceof Message.Push push && isShort(push.row()))) {
+                message = replies.encode(event);
+            }
+        }
+
+        @Override
+        public byte[] get() {
+            byte[] encoded = message;
+            if (encoded == null) {
+                encoded = replies.encode(event);
+                message = encoded;
+            }
+            return encoded;
+        }
+    }
+
+    private boolean isShort(Message.Row row) {
+        return isShort(row.name(), row.type(), row.content().length);
+    }
+
+    /* far below every limit */
+    private boolean isShort(String name, String type, int contentBytes) {
+        Limits limits = state.codec().limits();
+        long texts = (long) name.length() + type.length();
+        return contentBytes + 3 * texts < Math.min(limits.maxMessageBytes(), limits.maxValueBytes()) / 2;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Announcement push(Step<T, D, C> step, D delta) {
+        ObjectEntry<T, D, C> entry = step.entry;
+        byte[] content = state.codec().plain().encode(entry.type().format(), delta);
+        Message.Row row = Message.Row.ofDelta(entry.name(), entry.type(), content);
+        return new Announcement(new Message.Push(state.id(), step.eventBefore + 1, step.last(), step.previous(), row));
+    }
+
+    private void announce(Announcement push) {
+        state.history().recent().add(push.event);
+        tell(push.event.first(), push, true);
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(Step<T, D, C> step, D delta, Announcement push) {
+        state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
+        state.visibility().publish();
+        journal.append(push);
+        state.counters().add(Metric.LOCAL_EVENTS);
+    }
+
+    private void tell(long first, Supplier<byte[]> message, boolean isWhole) {
+        if (hasSinks()) {
+            sinks.tell(new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), isWhole));
+        }
+        listeners.flush();
+    }
+
+    /** Records the changes of an object as an event that is not pushed. Peers get a digest, and fetch it with an answer. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void recordForAnswers(ObjectEntry<T, D, C> entry, D delta) {
+        Step<T, D, C> step = new Step<>(entry);
+        changed(entry, delta, null);
+        Announcement push = push(step, delta);
+        keep(step, delta, push);
+        boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
+        tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
+    }
+
+    /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */
+    public void update(Draft draft, Consumer<? super Draft> changes) {
+        long eventBefore = state.identity().lastEvent();
+        boolean made = false;
+        boolean isApplied = false;
+        replicaLock.setBusy(true);
+        listeners.changesAreLocal(true);
+        try {
+            changes.accept(draft);
+            List<Part<?, ?, ?>> parts = parts(draft, eventBefore);
+            if (!parts.isEmpty()) {
+                Announcement push = new Announcement(message(parts, eventBefore));
+                journal.append(push);
+                made = true;
+                state.counters().add(Metric.LOCAL_EVENTS);
+                complete(parts, push.event);
+                isApplied = true;
+                state.visibility().publish();
+                announce(push);
+            }
+        } finally {
+            if (!made) {
+                state.identity().forgetEventsAfter(eventBefore);
+            }
+            state.visibility().publish();
+            draft.end(isApplied);
+            listeners.changesAreLocal(false);
+            replicaLock.setBusy(false);
+        }
+    }
+
+    /* the part of an event on one object */
+    private record Part<T extends Crdt<D, C>, D extends Delta<D>, C>(ObjectEntry<T, D, C> entry, D delta, long last) {
+
+        Message.Part message(ReplicaState state) {
+            /* an earlier event may have been dropped with the object; it is then at or below the floor */
+            long previous = Math.max(
+                    entry.clock().contiguous(state.id()),
+                    state.received().floor().get(state.id()));
+            byte[] content = state.codec().plain().encode(entry.type().format(), delta);
+            return new Message.Part(previous, last, Message.Row.ofDelta(entry.name(), entry.type(), content));
+        }
+
+        void apply(ReplicaState state) {
+            state.join(entry, delta, state.id(), last);
+        }
+    }
+
+    private List<Part<?, ?, ?>> parts(Draft draft, long eventBefore) {
+        List<Part<?, ?, ?>> parts = new ArrayList<>();
+        for (Draft.Change<?, ?, ?> change : draft.changes()) {
+            part(change, eventBefore).ifPresent(parts::add);
+        }
+        return parts;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Optional<Part<T, D, C>> part(
+            Draft.Change<T, D, C> change, long eventBefore) {
+        D delta = change.delta();
+        long minted = change.copy.clock().max(state.id());
+        if (minted > eventBefore) {
+            return Optional.of(new Part<>(change.entry, delta, minted));
+        }
+        return delta.isBottom()
+                ? Optional.empty()
+                : Optional.of(new Part<>(change.entry, delta, state.identity().nextEvent()));
+    }
+
+    private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
+        List<Message.Part> messages =
+                parts.stream().map(part -> part.message(state)).toList();
+        Message.Part only = messages.get(0);
+        return messages.size() == 1
+                ? new Message.Push(
+                        state.id(), eventBefore + 1, state.identity().lastEvent(), only.previous(), only.row())
+                : new Message.AtomicPush(
+                        state.id(), eventBefore + 1, state.identity().lastEvent(), messages);
+    }
+
+    private void complete(List<Part<?, ?, ?>> parts, Message.AnyPush message) {
+        parts.forEach(part -> part.apply(state));
+        state.received().fill(state.id(), state.identity().lastEvent());
+        if (message instanceof Message.AtomicPush push) {
+            state.history().atomic().add(push.event());
+        }
+    }
+}
