@@ -16,7 +16,6 @@ import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
 import org.crdt4j.replica.write.Mutator;
@@ -67,9 +66,7 @@ final class LiveObjects implements ObjectAccess {
         if (entry == null) {
             return query.apply(state.prepare(object, type).crdt());
         }
-        return entry instanceof UnreadableEntry
-                ? read(object, type, query)
-                : entry.as(type).ask(query, state.visibility());
+        return entry.isReadable() ? entry.as(type).ask(query, state.visibility()) : read(object, type, query);
     }
 
     @Override
@@ -170,7 +167,7 @@ final class LiveObjects implements ObjectAccess {
     /** Corrects writes if the update has found the clock ahead, and writes a portion of a snapshot. Returns whether one is due. */
     boolean finishUpdate() {
         clockCorrection.correct();
-        return journal.advanceIfDue(state, true);
+        return journal.advanceIfDue(true);
     }
 
     @Override

@@ -27,10 +27,13 @@ import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.identity.RetirementCoordinator;
+import org.crdt4j.replica.identity.ReuseCheck;
+import org.crdt4j.replica.identity.UnconfirmedEvents;
 import org.crdt4j.replica.inspect.Explanations;
 import org.crdt4j.replica.inspect.Invariants;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.journal.Recovery;
+import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Reconciliation;
@@ -38,6 +41,7 @@ import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -91,7 +95,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final RetirementCoordinator retirement;
     private final Reconciliation reconciliation;
     private final Synchronizer synchronizer;
+    private final Incoming.Decoder decoder;
     private final Reception reception;
+    private final UnreadableObjects unreadable;
+    private final UnconfirmedEvents unconfirmed;
     private final Explanations explanations;
     private final Succession succession;
     private final ListenerCalls listenerCalls;
@@ -104,16 +111,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         /* the state, and what guards, stores and reports it */
         Storage storage = builder.storage;
-        journal = new Journal(storage);
+        ReplicaId id = Recovery.identity(storage, builder.codec, builder.id, builder.identities);
+        ReplicaSettings settings = builder.settings();
+        state = new ReplicaState(id, settings);
+        unconfirmed = new UnconfirmedEvents(state);
+        Assemblies assemblies = new Assemblies(settings.batchLimits(), settings.secret());
+        journal = new Journal(storage, state, assemblies);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
-        ReplicaId id = Recovery.identity(storage, builder.codec, builder.id, builder.identities);
-        state = new ReplicaState(id, builder.settings());
         waiters = new Waiters(state, replicaLock);
         listeners = new Listeners(state, lock, replicaLock.calls);
-        replies = new Replies(state, lock, replicaLock::checkReady, journal::force);
+        replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
-        UnreadableObjects unreadable = new UnreadableObjects(name, state, types);
+        unreadable = new UnreadableObjects(name, state, types);
 
         /* changes of the application */
         ObjectLookup lookup = new ObjectLookup(state, unreadable);
@@ -123,17 +133,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, clockCorrection, journal);
 
         /* messages of peers */
-        retirement = new RetirementCoordinator(state, replicaLock, waiters, updates, journal, time, builder.identities);
+        retirement = new RetirementCoordinator(
+                state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         explanations = new Explanations(state);
         reconciliation =
                 new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
-        synchronizer = new Synchronizer(state, replies, unreadable, reconciliation);
+        synchronizer = new Synchronizer(
+                state, replies, assemblies, unreadable, new ReuseCheck(state, unconfirmed, replies), reconciliation);
+        decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
         reception = new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters);
 
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
-        ReplicaId before = new Recovery(state, synchronizer, unreadable).restore(storage, journal);
+        ReplicaId before = new Recovery(state, synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);
     }
@@ -261,7 +274,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(
                 () -> {
                     clockCorrection.checkClock();
-                    state.counters().add(Metric.COLLECTED, state.collect(time.millis(), retentionMillis));
+                    List<ObjectEntry<?, ?, ?>> dropped = state.collect(time.millis(), retentionMillis);
+                    dropped.forEach(unconfirmed::dropped);
+                    state.counters().add(Metric.COLLECTED, dropped.size());
                     retirement.followUp();
                     return replies.opening();
                 },
@@ -276,19 +291,19 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @throws CrdtException if the message is refused; nothing is changed
      */
     public Reaction receive(byte[] message) {
-        Incoming opened = Incoming.of(message, state, replicaLock);
+        Incoming opened = decoder.decode(message);
         return replicaLock.changing(() -> reception.receive(opened), true);
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
-        List<Incoming> opened = Incoming.all(messages, state, replicaLock);
+        List<Incoming> opened = decoder.decodeAll(messages);
         return replicaLock.changing(() -> reception.receiveAll(opened), true);
     }
 
     @Override
     public Optional<byte[]> audit() {
-        return replicaLock.changing(synchronizer::audit, true);
+        return replicaLock.changing(reconciliation::audit, true);
     }
 
     @Override
@@ -321,12 +336,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public Subscription onConfirmedPush(Consumer<byte[]> sink) {
         Objects.requireNonNull(sink, "sink");
-        return updates.addSink(event -> sink.accept(event.message()), true);
+        return updates.addSink(event -> sink.accept(event.message()), unconfirmed::areUnsent);
     }
 
     @Override
     public Subscription onLocalEvent(Consumer<? super LocalEvent> sink) {
-        return updates.addSink(sink, false);
+        return updates.addSink(sink, () -> false);
     }
 
     /**
@@ -387,7 +402,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         journal.workAll();
         synchronized (lock) {
             replicaLock.checkReady();
-            return journal.advance(state);
+            return journal.advance();
         }
     }
 
@@ -438,9 +453,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** {@return the objects that cannot be read until a class or type is registered, with what is missing; they are kept and forwarded} */
     public List<Refusal> unreadable() {
         synchronized (lock) {
-            return state.objects().unreadable().values().stream()
-                    .map(entry -> new Refusal(entry.name(), entry.refusal()))
-                    .toList();
+            return unreadable.refusals();
         }
     }
 

@@ -81,12 +81,12 @@ public final class Reception {
         rights.answerRequests();
         listeners.flush();
         waiters.wake();
-        journal.advanceIfDue(state, false);
+        journal.advanceIfDue(false);
         return Reactions.refusing(reaction, state.counters().takeRefusedParts());
     }
 
     private Reaction apply(Incoming incoming) {
-        Message message = incoming.message(state);
+        Message message = incoming.message();
         Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));

@@ -30,9 +30,11 @@ import org.crdt4j.replica.store.ReplicaState;
 public final class Contradictions {
 
     private final ReplicaState state;
+    private final UnconfirmedEvents unconfirmed;
 
-    public Contradictions(ReplicaState state) {
+    public Contradictions(ReplicaState state, UnconfirmedEvents unconfirmed) {
         this.state = state;
+        this.unconfirmed = unconfirmed;
     }
 
     /**
@@ -43,7 +45,7 @@ public final class Contradictions {
      */
     public boolean existIn(Message.Row row, boolean isWhole) {
         long last = row.clock().get(state.id());
-        if (last < state.unconfirmed.first()) {
+        if (last < unconfirmed.first()) {
             return false;
         }
         ObjectEntry<?, ?, ?> entry = state.objects().get(row.name());
@@ -103,11 +105,11 @@ public final class Contradictions {
 
     /* compares what both sides have under the same unconfirmed dots */
     private boolean sharedDotsDiffer(DottedEntry<?, ?, ?> entry, Message.Row row) {
-        Message.Row own = entry.row(state.unconfirmed.without(state.version()), state.codec());
+        Message.Row own = entry.row(unconfirmed.without(state.version()), state.codec());
         DotStore<?> theirs = store(content(entry, row));
         CausalContext here = CausalContext.of(store(content(entry, own)));
         CausalContext both = here.minus(here.minus(CausalContext.of(theirs)));
-        CausalContext shared = both.minus(both.minus(state.unconfirmed.numbers()));
+        CausalContext shared = both.minus(both.minus(unconfirmed.numbers()));
         DotStore<?> part = theirs.within(shared);
         return isConstant(part) && differ(() -> store(content(entry, own)).within(shared), part);
     }

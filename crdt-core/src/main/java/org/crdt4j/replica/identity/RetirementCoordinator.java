@@ -38,6 +38,7 @@ public final class RetirementCoordinator {
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
     private final ReplicaState state;
+    private final UnconfirmedEvents unconfirmed;
     private final Updates updates;
     private final Journal journal;
     private final InstantSource time;
@@ -53,6 +54,7 @@ public final class RetirementCoordinator {
 
     public RetirementCoordinator(
             ReplicaState state,
+            UnconfirmedEvents unconfirmed,
             ReplicaLock replicaLock,
             Waiters waiters,
             Updates updates,
@@ -60,6 +62,7 @@ public final class RetirementCoordinator {
             InstantSource time,
             Supplier<ReplicaId> identities) {
         this.state = state;
+        this.unconfirmed = unconfirmed;
         this.updates = updates;
         this.journal = journal;
         this.time = time;
@@ -79,7 +82,7 @@ public final class RetirementCoordinator {
         renewIfRetired();
         predecessor = isGone && !state.id().equals(before) ? before : null;
         if (state.id().equals(before) && state.identity().openings() > 0) {
-            state.unconfirmed.begin(updates::hasSinks);
+            unconfirmed.begin(updates::hasSinks);
         }
     }
 
@@ -90,7 +93,7 @@ public final class RetirementCoordinator {
      * peers have
      */
     public void leaveIdentity(DuplicateReplicaException duplicate) {
-        if (state.unconfirmed.exist()) {
+        if (unconfirmed.exist()) {
             moveEvents();
         } else if (state.identity().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
             pausedUntil = time.millis() + PAUSE_MILLIS;
@@ -102,8 +105,8 @@ public final class RetirementCoordinator {
 
     private void moveEvents() {
         ReplicaId before = state.id();
-        state.unconfirmed.moveTo(farIncarnation());
-        journal.replaceAll(state);
+        unconfirmed.moveTo(farIncarnation());
+        journal.replaceAll();
         state.counters().add(Metric.DIVERGENCES);
         state.counters().add(Metric.IDENTITIES);
         LOGGER.log(
@@ -204,6 +207,7 @@ public final class RetirementCoordinator {
     }
 
     private void goOnAs(ReplicaId next, long lastEvent) {
+        unconfirmed.end();
         state.become(next, lastEvent);
         lastEventAtFirst = lastEvent;
     }
@@ -212,9 +216,10 @@ public final class RetirementCoordinator {
     private void become(ReplicaId next) {
         ReplicaId before = state.id();
         long lastEvent = state.identity().lastEvent();
+        unconfirmed.end();
         state.become(next, 0);
         try {
-            journal.writeSnapshot(state);
+            journal.writeSnapshot();
         } catch (LimitExceededException refusal) {
             state.become(before, lastEvent);
             throw refusal;

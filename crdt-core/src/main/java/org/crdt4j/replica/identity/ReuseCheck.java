@@ -9,12 +9,13 @@ import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.IdentityGuard;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out at the first contact with a peer whether it knows other events under the numbers of the {@link UnconfirmedEvents}. */
-public final class ReuseCheck {
+public final class ReuseCheck implements IdentityGuard {
 
     /* A peer that knows more events of this replica than it has made is a proof, which Claims finds. A peer that knows events which were
      * never sent is not: it may have started from a copy of this storage. So this replica requests the objects that these events have changed,
@@ -32,19 +33,14 @@ public final class ReuseCheck {
     private final Set<Part> compared = new HashSet<>();
     private int requests;
 
-    public ReuseCheck(ReplicaState state, Replies replies) {
+    public ReuseCheck(ReplicaState state, UnconfirmedEvents events, Replies replies) {
         this.state = state;
-        this.events = state.unconfirmed;
-        this.contradictions = new Contradictions(state);
+        this.events = events;
+        this.contradictions = new Contradictions(state, events);
         this.replies = replies;
     }
 
-    /**
-     * Looks at a message before it is handled.
-     *
-     * @return the response; null if the message is handled as usual
-     * @throws DuplicateReplicaException if the peer has other events under this replica's numbers
-     */
+    @Override
     @Nullable
     public Reaction intercept(Message message) {
         VersionVector theirs = events.isOpen() ? versionIn(message) : null;
@@ -61,6 +57,11 @@ public final class ReuseCheck {
             events.end();
         }
         return reaction;
+    }
+
+    @Override
+    public boolean isAmbiguous(long event) {
+        return events.areUnsent() && event >= events.first();
     }
 
     private @Nullable VersionVector versionIn(Message message) {

@@ -14,6 +14,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Explanation;
+import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
@@ -58,7 +59,7 @@ public final class Explanations {
             return unreadable.messages().bytes();
         }
         long bytes = 0;
-        Iterator<Message.Row> pieces = entry.pieces(VersionVector.empty(), state.codec(), failures::add);
+        Iterator<Message.Row> pieces = LargeRow.of(entry, VersionVector.empty(), state.codec(), failures::add);
         while (pieces.hasNext()) {
             bytes += pieces.next().content().length;
         }

@@ -11,13 +11,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.unreadable.KeptMessages;
 import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +66,11 @@ public final class Checkpoint {
     private boolean lacksValues;
     private long bytes;
 
-    Checkpoint(ReplicaState state) {
+    Checkpoint(ReplicaState state, Assemblies assemblies) {
         this.state = state;
         this.codec = state.codec();
         this.partCodec = state.settings().batchLimits().partCodec(codec);
-        state.objects().assemblies().pieces(codec).forEach(this::addPieces);
+        assemblies.pieces(codec).forEach(this::addPieces);
         portion.put(HEAD, codec.encode(Recovery.HEAD, new Recovery.Head(state.id(), state.mark())));
     }
 
@@ -171,7 +172,7 @@ public final class Checkpoint {
         if (floor.isEmpty()) {
             out.put(OBJECT, codec.encode(Recovery.ROW, row));
         } else {
-            Message message = KeptMessages.rows(KeptMessages.NO_ANSWER, row.above(floor), VersionVector.empty());
+            Message message = Message.Rows.alone(row.above(floor), VersionVector.empty());
             out.put(MESSAGE, codec.encode(MessageFormat.INSTANCE, message));
         }
         return out;
@@ -201,7 +202,8 @@ public final class Checkpoint {
 
     /* everything that can be encoded is stored */
     private void putInPieces(ObjectEntry<?, ?, ?> entry) {
-        Iterator<Message.Row> rows = entry.pieces(
+        Iterator<Message.Row> rows = LargeRow.of(
+                entry,
                 VersionVector.empty(),
                 codec,
                 failure -> failures.add(() -> state.objects().withheld().add(entry, failure)));
@@ -234,10 +236,6 @@ public final class Checkpoint {
     private List<byte[]> taken() {
         bytes += portion.size();
         return portion.take();
-    }
-
-    ReplicaState state() {
-        return state;
     }
 
     /** Whether a value could not be encoded. The records contain it, and without them it would count as removed. */

@@ -13,7 +13,6 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.unreadable.KeptMessages;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
@@ -108,7 +107,6 @@ final class FieldOrders {
         byte[] content = codec.plain().encode(Elements.format(), Elements.copyOf(elements));
         Message.Row row = new Message.Row(
                 OBJECT, GrowOnlySet.type().name(), VersionVector.empty(), CausalContext.empty(), content);
-        return codec.encode(
-                MessageFormat.INSTANCE, KeptMessages.rows(KeptMessages.NO_ANSWER, row, VersionVector.empty()));
+        return codec.encode(MessageFormat.INSTANCE, Message.Rows.alone(row, VersionVector.empty()));
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ public final class Journal {
 
     private static final long MIN_RECORD_BYTES = 1 << 20;
 
+    private final ReplicaState state;
+    private final Assemblies assemblies;
     private final Storage storage;
     private final boolean keepsNothing;
     private final FieldOrders fieldOrders = new FieldOrders();
@@ -38,7 +41,9 @@ public final class Journal {
     private volatile @Nullable Throwable reason;
     private @Nullable RuntimeException unreported;
 
-    public Journal(Storage storage) {
+    public Journal(Storage storage, ReplicaState state, Assemblies assemblies) {
+        this.state = state;
+        this.assemblies = assemblies;
         this.storage = storage;
         this.keepsNothing = storage == Storage.none();
     }
@@ -133,17 +138,17 @@ public final class Journal {
      * Writes a portion of a snapshot, starting one if necessary; returns whether it is complete. It then replaces the records. If it fails or
      * lacks a value, the records stay and the next attempt is delayed.
      */
-    public boolean advance(ReplicaState state) {
+    public boolean advance() {
         if (keepsNothing) {
             return true;
         }
-        Checkpoint current = checkpoint == null ? begin(state) : checkpoint;
+        Checkpoint current = checkpoint == null ? begin() : checkpoint;
         checkpoint = current;
         return keep(current, portion(current));
     }
 
-    private Checkpoint begin(ReplicaState state) {
-        Checkpoint begun = new Checkpoint(state);
+    private Checkpoint begin() {
+        Checkpoint begun = new Checkpoint(state, assemblies);
         fieldOrders.records(state.codec()).forEach(begun::add);
         return begun;
     }
@@ -183,11 +188,11 @@ public final class Journal {
      *
      * @param mayDefer whether to leave that to a later change if the storage is busy
      */
-    public boolean advanceIfDue(ReplicaState state, boolean mayDefer) {
+    public boolean advanceIfDue(boolean mayDefer) {
         boolean due = isDue();
         if (due && isStorageReady(mayDefer)) {
             try {
-                advance(state);
+                advance();
             } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
                 state.counters().refused(refusal);
             }
@@ -211,13 +216,13 @@ public final class Journal {
     }
 
     /** Writes a whole snapshot of the current state at once. */
-    public void writeSnapshot(ReplicaState state) {
+    public void writeSnapshot() {
         giveUp();
         isNeeded = true;
         try {
             boolean complete = false;
             while (!complete) {
-                complete = advance(state);
+                complete = advance();
                 workAll();
             }
         } finally {
@@ -226,9 +231,9 @@ public final class Journal {
     }
 
     /** Like {@link #writeSnapshot}, for a state that the stored records no longer lead to. If that is not possible, the storage has failed. */
-    public void replaceAll(ReplicaState state) {
+    public void replaceAll() {
         areRecordsObsolete = true;
-        guarded(() -> writeSnapshot(state));
+        guarded(this::writeSnapshot);
         areRecordsObsolete = false;
     }
 
@@ -249,7 +254,7 @@ public final class Journal {
         if (made.lacksValues()) {
             giveUp();
             if (isNeeded) {
-                guarded(() -> transcribe(made.state()));
+                guarded(this::transcribe);
             }
             return true;
         }
@@ -292,7 +297,7 @@ public final class Journal {
     }
 
     /* content that cannot be encoded now is copied from the storage */
-    private void transcribe(ReplicaState state) {
+    private void transcribe() {
         if (areRecordsObsolete) {
             throw new IllegalStateException("a snapshot is needed, but some stored values cannot be encoded");
         }

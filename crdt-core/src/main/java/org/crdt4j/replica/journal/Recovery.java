@@ -18,6 +18,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.Storage;
+import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Message;
@@ -107,13 +108,16 @@ public final class Recovery {
                     + " with an empty one and a new identity; what peers have comes back from them";
 
     private final ReplicaState state;
+    private final Assemblies assemblies;
     private final Synchronizer synchronizer;
     private final UnreadableObjects unreadable;
 
-    public Recovery(ReplicaState state, Synchronizer synchronizer, UnreadableObjects unreadable) {
+    public Recovery(
+            ReplicaState state, Synchronizer synchronizer, UnreadableObjects unreadable, Assemblies assemblies) {
         this.state = state;
         this.synchronizer = synchronizer;
         this.unreadable = unreadable;
+        this.assemblies = assemblies;
     }
 
     /**
@@ -202,7 +206,7 @@ public final class Recovery {
             journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, state.mark()));
             newClasses.forEach(record -> journal.append(() -> record));
         } else {
-            journal.writeSnapshot(state);
+            journal.writeSnapshot();
         }
         return before;
     }
@@ -228,7 +232,7 @@ public final class Recovery {
             }
         });
         unreadable.restored();
-        state.objects().assemblies().clear(); // incomplete rows are requested again
+        assemblies.clear(); // incomplete rows are requested again
         journal.resume(stored.bytes(), recordBytes[0]);
         return before;
     }

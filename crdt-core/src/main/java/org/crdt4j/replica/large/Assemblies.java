@@ -28,7 +28,6 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
 /** The incomplete rows that are arriving in pieces, kept separately from their objects. Guarded by the replica's lock. */
@@ -53,6 +52,10 @@ public final class Assemblies {
 
     /** Joins a complete row. */
     public interface Join {
+
+        /** Returns the object of a row. A new one is not yet part of the replica. */
+        ObjectEntry<?, ?, ?> entryOf(Message.Row row);
+
         <T extends Crdt<D, C>, D extends Delta<D>, C> boolean join(
                 ObjectEntry<T, D, C> entry,
                 Message.Row row,
@@ -159,7 +162,7 @@ public final class Assemblies {
                 ObjectEntry<?, ?, ?> present, Message.Row closing, VersionVector header, Codec codec, Join join) {
             closed = true;
             Message.Row row = closing.listing(leftOut.snapshot());
-            IncompatibleTypeException reason = present instanceof UnreadableEntry kept ? kept.refusal() : unreadable;
+            IncompatibleTypeException reason = present.whyUnreadable().orElse(unreadable);
             if (reason == null) {
                 return join.join(present.as(entry.type()), row, content, latest, header);
             }

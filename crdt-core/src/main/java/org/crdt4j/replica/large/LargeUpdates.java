@@ -4,15 +4,15 @@ package org.crdt4j.replica.large;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
-import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 
@@ -23,11 +23,9 @@ import org.crdt4j.replica.store.ReplicaState;
 public final class LargeUpdates {
 
     private final ReplicaState state;
-    private final Journal journal;
 
-    public LargeUpdates(ReplicaState state, Journal journal) {
+    public LargeUpdates(ReplicaState state) {
         this.state = state;
-        this.journal = journal;
     }
 
     /**
@@ -51,15 +49,12 @@ public final class LargeUpdates {
         }
     }
 
-    /** Stores a recorded update. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(
-            ObjectEntry<T, D, C> entry, D delta, long clockBefore) {
-        if (journal.keepsNothing()) {
-            return;
-        }
+    /** Passes on the records of an update that is already applied. The journal must get each one before it returns. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void store(
+            ObjectEntry<T, D, C> entry, D delta, long clockBefore, Consumer<Supplier<byte[]>> journal) {
         Iterator<Message.Piece> pieces = pieces(entry, delta, clockBefore);
         while (pieces.hasNext()) {
-            journal.append(() -> encode(pieces.next()));
+            journal.accept(() -> encode(pieces.next()));
         }
     }
 
@@ -75,9 +70,7 @@ public final class LargeUpdates {
                 state.identity().nextAnswer(),
                 state.version(),
                 entry.floor(),
-                entry instanceof DotlessEntry<T, D, C> dotless
-                        ? dotless.piecesOf(delta, before, state.codec())
-                        : entry.pieces(before, state.codec(), null),
+                LargeRow.ofUpdate(entry, delta, before, state.codec()),
                 () -> null);
     }
 

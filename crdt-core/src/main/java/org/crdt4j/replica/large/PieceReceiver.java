@@ -9,20 +9,18 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.sync.RowJoin;
-import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
 /** Receives rows that arrive in pieces. Guarded by the replica's lock. */
 public final class PieceReceiver {
 
     private final ReplicaState state;
-    private final UnreadableObjects unreadable;
-    private final RowJoin joins;
+    private final Assemblies assemblies;
+    private final Assemblies.Join joins;
 
-    public PieceReceiver(ReplicaState state, UnreadableObjects unreadable, RowJoin joins) {
+    public PieceReceiver(ReplicaState state, Assemblies assemblies, Assemblies.Join joins) {
         this.state = state;
-        this.unreadable = unreadable;
+        this.assemblies = assemblies;
         this.joins = joins;
     }
 
@@ -38,14 +36,14 @@ public final class PieceReceiver {
     public Message receive(Message.Piece piece, VersionVector header, Consumer<Message> store) {
         try {
             HybridTimestamp notAfter = state.settings().clock().latestAcceptable();
-            if (!state.objects().assemblies().add(piece, unreadable.entryOf(piece.row()), state.codec(), notAfter)) {
+            if (!assemblies.add(piece, joins.entryOf(piece.row()), state.codec(), notAfter)) {
                 return null;
             }
             if (!piece.isLast()) {
                 store.accept(piece);
             }
-            if (state.objects().assemblies().isComplete(piece.whole())) {
-                Message.Piece last = state.objects().assemblies().last(piece.whole());
+            if (assemblies.isComplete(piece.whole())) {
+                Message.Piece last = assemblies.last(piece.whole());
                 return join(last, header, store) ? last.closing() : null;
             }
         } catch (CrdtException refusal) {
@@ -68,12 +66,12 @@ public final class PieceReceiver {
     }
 
     private boolean join(Message.Piece last, VersionVector header) {
-        return state.objects().assemblies().close(last, unreadable.entryOf(last.row()), header, state.codec(), joins);
+        return assemblies.close(last, joins.entryOf(last.row()), header, state.codec(), joins);
     }
 
     /** Restores a stored piece; the last one was only stored when the row was joined. */
     public void restore(Message.Piece piece, VersionVector header) {
-        state.objects().assemblies().restore(piece, unreadable.entryOf(piece.row()), state.codec());
+        assemblies.restore(piece, joins.entryOf(piece.row()), state.codec());
         if (piece.isLast()) {
             if (!join(piece, header)) {
                 throw WireInput.corrupt(

@@ -16,7 +16,7 @@ import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes a snapshot of an object that is too large for one row, in slices. Needs no lock, since the store does not change. */
-public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
+final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
 
     /* Each slice has the live dots between two positions of a FlatEventIndex. A stretch is divided until its content fits. Only one
      * stretch is processed at a time, so only a fraction of the object is ever copied, and only by reference. */
@@ -53,7 +53,7 @@ public final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slic
      * @param batchLimits the size limit of a slice
      * @param lost receives the failure for each entry that cannot be encoded, which is then left out; null to throw instead
      */
-    public Slices(
+    Slices(
             WireFormat<S> format,
             S store,
             VersionVector clock,

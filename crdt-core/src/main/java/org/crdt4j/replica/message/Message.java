@@ -109,7 +109,11 @@ public sealed interface Message {
     }
 
     /** Identifies one answer to a pull. */
-    record AnswerId(ReplicaId sender, long number) {}
+    record AnswerId(ReplicaId sender, long number) {
+
+        /** The id for a message that is not part of an answer. */
+        public static final AnswerId NONE = new AnswerId(new ReplicaId(0, 0), 0);
+    }
 
     /**
      * Announces a long answer. It is only used for progress reports.
@@ -138,6 +142,11 @@ public sealed interface Message {
 
         public Rows(AnswerId answer, int index, VersionVector header, List<Row> rows) {
             this(answer, index, header, rows, null);
+        }
+
+        /** Wraps a row in a message that is not part of an answer. */
+        public static Rows alone(Row row, VersionVector header) {
+            return new Rows(AnswerId.NONE, 0, header, List.of(row));
         }
 
         /** Returns a copy with other rows. */

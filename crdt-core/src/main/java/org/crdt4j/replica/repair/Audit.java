@@ -15,7 +15,7 @@ import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 
 /** Compares the values of two replicas with the same version, one range of names at a time. Digests compare only dots. */
-public final class Audit {
+final class Audit {
 
     /* The message is the range digest of a comparison whose header announces a protocol level. For the first release that is another version than
      * its own, so it ignores the message. */
@@ -27,17 +27,17 @@ public final class Audit {
     private final Replies replies;
     private String low = "";
 
-    public Audit(ReplicaState state, Replies replies) {
+    Audit(ReplicaState state, Replies replies) {
         this.state = state;
         this.replies = replies;
     }
 
-    public static boolean isAudit(Message.Range range) {
+    static boolean isAudit(Message.Range range) {
         return range.isComparison() && ProtocolLevel.of(range.header()) > ProtocolLevel.FIRST;
     }
 
     /** Returns the message for the next range; empty while this replica has events beyond its version. */
-    public Optional<byte[]> next() {
+    Optional<byte[]> next() {
         if (!state.isSettled()) {
             return Optional.empty();
         }
@@ -57,7 +57,7 @@ public final class Audit {
     }
 
     /** Compares a range with that of a peer at the given version, and requests its objects if they differ. */
-    public Reaction receive(Message.Range range, VersionVector version, Fingerprint theirs) {
+    Reaction receive(Message.Range range, VersionVector version, Fingerprint theirs) {
         if (!version.equals(state.version()) || !state.isSettled()) {
             return Reactions.NOTHING;
         }

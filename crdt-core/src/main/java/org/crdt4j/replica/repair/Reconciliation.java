@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,6 +49,7 @@ public final class Reconciliation implements Comparison {
 
     private final ReplicaState state;
     private final Replies replies;
+    private final Audit audit;
     private final Updates updates;
     private final Function<String, CrdtType<?, ?, ?>> types;
     private final ObjectLookup lookup;
@@ -67,6 +69,7 @@ public final class Reconciliation implements Comparison {
             Callbacks calls) {
         this.state = state;
         this.replies = replies;
+        this.audit = new Audit(state, replies);
         this.updates = updates;
         this.types = types;
         this.lookup = lookup;
@@ -76,6 +79,11 @@ public final class Reconciliation implements Comparison {
 
     public Subscription onDivergence(Consumer<? super Divergence> listener) {
         return alarmed.add(listener);
+    }
+
+    /** Returns the next message of the {@link Audit}, if there is one. */
+    public Optional<byte[]> audit() {
+        return audit.next();
     }
 
     /**
@@ -118,8 +126,11 @@ public final class Reconciliation implements Comparison {
 
     /** Handles the peer's fingerprint of a range of names. */
     @Override
-    public Reaction receive(Message.RangeDigest digest) {
+    public Reaction receive(Message.RangeDigest digest, VersionVector peerSaw) {
         Message.Range range = digest.range();
+        if (Audit.isAudit(range)) {
+            return audit.receive(range, peerSaw, digest.fingerprint());
+        }
         boolean differs = isStillTheSame(range.header())
                 && !state.objects()
                         .fingerprints()

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
@@ -22,8 +20,6 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.large.DeltaSplitter;
-import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -49,34 +45,20 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     }
 
     private Supplier<Message.Row> frozenRow(VersionVector peerSaw, Codec codec) {
-        D content = hold(crdt -> crdt.deltaSince(peerSaw));
+        Unseen<D> unseen = unseenBy(peerSaw);
         VersionVector clock = clock().vector();
-        CausalContext leftOut = isWhole(content) ? CausalContext.empty() : seenOf(peerSaw);
         return () -> new Message.Row(
-                name(), type().name(), clock, leftOut, codec.plain().encode(type().format(), content));
+                name(),
+                type().name(),
+                clock,
+                unseen.leftOut(),
+                codec.plain().encode(type().format(), unseen.content()));
     }
 
-    @Override
-    public Iterator<Message.Row> pieces(VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+    /** Returns a snapshot of what a peer at this version lacks. */
+    public Unseen<D> unseenBy(VersionVector peerSaw) {
         D content = hold(crdt -> crdt.deltaSince(peerSaw));
-        CausalContext leftOut = isWhole(content) ? CausalContext.empty() : seenOf(peerSaw);
-        return LargeRow.pieces(
-                name(),
-                type(),
-                clock().vector(),
-                leftOut,
-                new DeltaSplitter<>(type(), content, codec, batchLimits(), lost));
-    }
-
-    /** Returns the pieces of a local update, for peers that have all earlier events. */
-    public Iterator<Message.Row> piecesOf(D delta, VersionVector before, Codec codec) {
-        CausalContext leftOut = seenOf(before); // otherwise it would replace the kept messages of an unreadable object
-        return LargeRow.pieces(
-                name(),
-                type(),
-                clock().vector(),
-                leftOut,
-                new DeltaSplitter<>(type(), delta, codec, batchLimits(), null));
+        return new Unseen<>(content, isWhole(content) ? CausalContext.empty() : seenOf(peerSaw));
     }
 
     @Override
@@ -182,7 +164,8 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
                 || !log.base().delivered().isEmpty();
     }
 
-    private CausalContext seenOf(VersionVector peerSaw) {
+    /** Returns the events on this object that a peer at this version has seen. */
+    public CausalContext seenOf(VersionVector peerSaw) {
         return CausalContext.of(clock().vector().meet(peerSaw));
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Iterator;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
@@ -19,8 +17,6 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.replica.large.LargeRow;
-import org.crdt4j.replica.large.Slices;
 import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -45,7 +41,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     }
 
     /* not stored in a second field, since there may be a million entries */
-    private CausalType<T, S, C> causalType() {
+    public CausalType<T, S, C> causalType() {
         return (CausalType<T, S, C>) type();
     }
 
@@ -107,19 +103,16 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return peerSaw.meet(clock().vector()).isEmpty();
     }
 
-    @Override
-    public Iterator<Message.Row> pieces(VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
+    /** Returns a snapshot of what a peer at this version lacks. It is computed on demand, without a lock. */
+    public Supplier<Unseen<S>> unseenBy(VersionVector peerSaw) {
         S store = frozenStore();
-        VersionVector reflected = clock().vector();
         boolean isNew = isNewTo(peerSaw);
         CausalContext known = isNew ? CausalContext.empty() : leftOutByRemovals(peerSaw);
-        return LargeRow.later(() -> {
+        return () -> {
             S unseen = isNew ? store : store.since(peerSaw);
-            CausalContext leftOut =
-                    known != null ? known : CausalContext.of(store).minus(CausalContext.of(unseen));
-            Slices<S> slices = new Slices<>(causalType().storeFormat(), unseen, reflected, codec, batchLimits(), lost);
-            return LargeRow.pieces(name(), causalType(), reflected, leftOut, slices, codec);
-        });
+            return new Unseen<>(
+                    unseen, known != null ? known : CausalContext.of(store).minus(CausalContext.of(unseen)));
+        };
     }
 
     @Override

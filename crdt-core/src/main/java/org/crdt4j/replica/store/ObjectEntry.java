@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Iterator;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
@@ -23,6 +21,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.BatchLimits;
@@ -137,7 +136,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     }
 
     /** Returns the limits for rows, which are those of the replica. */
-    final BatchLimits batchLimits() {
+    public final BatchLimits batchLimits() {
         return context instanceof ObjectContext surroundings ? surroundings.batchLimits() : BatchLimits.STANDARD;
     }
 
@@ -194,6 +193,16 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Whether a copy would have the same value. */
     public abstract boolean canBeCopied();
 
+    /** Whether the content is decoded. If not, its type or the class of a value is not registered here. */
+    public boolean isReadable() {
+        return true;
+    }
+
+    /** Returns the exception for an object that is not {@linkplain #isReadable readable}. */
+    public Optional<IncompatibleTypeException> whyUnreadable() {
+        return Optional.empty();
+    }
+
     /** Returns the row for a peer at this version. Its content is not compressed, since the whole message is. */
     public abstract Message.Row row(VersionVector peerSaw, Codec codec);
 
@@ -207,16 +216,6 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
         return row(peerSaw, codec);
     }
-
-    /**
-     * Returns the pieces of a snapshot of the row for a peer. They are created without the replica's lock.
-     *
-     * @param peerSaw the peer's version
-     * @param codec decodes the content
-     * @param lost receives the failure for each entry that cannot be encoded, which is then left out; null to throw instead
-     */
-    public abstract Iterator<Message.Row> pieces(
-            VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost);
 
     /** Whether the row for a peer at this version is certainly too large. Visits no more dots than a row may have. */
     public boolean isTooLarge(VersionVector peerSaw) {

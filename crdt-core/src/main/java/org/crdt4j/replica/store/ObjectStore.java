@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.op.OperationObject;
-import org.crdt4j.replica.large.Assemblies;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of a replica, by name. Guarded by the replica's lock, except for {@link #get} and {@link #find}. */
@@ -25,18 +23,16 @@ public final class ObjectStore {
     private final SortedObjects sorted = new SortedObjects();
 
     /* isEmpty is called without the lock */
-    private final Map<String, UnreadableEntry> unreadable = new ConcurrentSkipListMap<>();
+    private final Map<String, ObjectEntry<?, ?, ?>> unreadable = new ConcurrentSkipListMap<>();
 
     /* the objects that had pending operations after a change */
     private final Set<ObjectEntry<?, ?, ?>> pending = new HashSet<>();
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final EmptyObjects empty = new EmptyObjects();
-    private final Assemblies assemblies;
     private final Fingerprints fingerprints;
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
 
     ObjectStore(ReplicaSettings settings) {
-        assemblies = new Assemblies(settings.batchLimits(), settings.secret());
         fingerprints = new Fingerprints(settings, sorted, empty);
     }
 
@@ -100,9 +96,9 @@ public final class ObjectStore {
                 .filter(entry -> !entry.isInternal);
     }
 
-    /** Returns the objects that cannot be read here, by name. */
-    public Map<String, UnreadableEntry> unreadable() {
-        return unreadable;
+    /** Returns the objects that cannot be read here, sorted by name. */
+    public Collection<ObjectEntry<?, ?, ?>> unreadable() {
+        return unreadable.values();
     }
 
     /** Returns the operation-based objects with operations that cannot take effect yet. Visits no others. */
@@ -126,11 +122,6 @@ public final class ObjectStore {
     /** Returns the objects that could not be sent or stored. */
     public UnencodableObjects withheld() {
         return withheld;
-    }
-
-    /** Returns the rows of which some pieces have arrived. */
-    public Assemblies assemblies() {
-        return assemblies;
     }
 
     public Fingerprints fingerprints() {
@@ -162,8 +153,8 @@ public final class ObjectStore {
         unindex(byName.put(entry));
         entry.isIndexed = true;
         sorted.put(entry);
-        if (entry instanceof UnreadableEntry kept) {
-            unreadable.put(kept.name(), kept);
+        if (!entry.isReadable()) {
+            unreadable.put(entry.name(), entry);
         }
         observe(entry);
     }
@@ -171,8 +162,8 @@ public final class ObjectStore {
     private void forget(ObjectEntry<?, ?, ?> entry) {
         empty.forget(entry);
         pending.remove(entry);
-        if (entry instanceof UnreadableEntry kept) {
-            unreadable.remove(kept.name());
+        if (!entry.isReadable()) {
+            unreadable.remove(entry.name());
         }
     }
 

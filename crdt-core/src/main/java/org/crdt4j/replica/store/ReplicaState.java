@@ -13,7 +13,6 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.identity.UnconfirmedEvents;
 import org.crdt4j.replica.message.Message;
 
 /**
@@ -40,7 +39,6 @@ public final class ReplicaState {
     private final Set<ReplicaId> ahead = new HashSet<>();
 
     public final ValueChecks valueChecks = new ValueChecks();
-    public final UnconfirmedEvents unconfirmed = new UnconfirmedEvents(this);
 
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
@@ -140,7 +138,6 @@ public final class ReplicaState {
 
     /** Switches to another identity; the events of the previous one stay unchanged. */
     public void become(ReplicaId next, long lastEventOfIt) {
-        unconfirmed.end();
         identity.become(next, lastEventOfIt);
         objects.renewAll(entry -> {
             visibility.close(entry);
@@ -201,20 +198,19 @@ public final class ReplicaState {
         }
     }
 
-    /** Drops the objects that are complete here and have been empty long enough; returns their number. Visits only empty ones. */
-    public int collect(long nowMillis, long retentionMillis) {
+    /** Drops the objects that are complete here and have been empty long enough; returns them. Visits only empty ones. */
+    public List<ObjectEntry<?, ?, ?>> collect(long nowMillis, long retentionMillis) {
         List<ObjectEntry<?, ?, ?>> dropped = objects.emptyFor(retentionMillis, nowMillis).stream()
                 .filter(entry -> received.covers(entry.clock().snapshot())
                         && entry.floor().isEmpty())
                 .toList();
         for (ObjectEntry<?, ?, ?> entry : dropped) {
-            unconfirmed.dropped(entry);
             objects.remove(entry);
             VersionVector last = entry.clock().vector();
             last.forEach(history.index()::remove);
             received.raiseFloor(received.floor().join(last));
         }
-        return dropped.size();
+        return dropped;
     }
 
     /** Must be called after every change of an object. */

@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.replica.write.Admission;
 import org.jspecify.annotations.Nullable;
 
 /** Checks values before the application's mutators put them into an object. Guarded by the replica's lock. */
 public final class ValueChecks {
 
+    /** Throws for a value that could not be sent. */
+    public interface Check {
+
+        /** Returns whether the value is known to be short. */
+        boolean checkValue(Object value);
+    }
+
     /* null if all values were already checked, as the handles of the built-in types do */
-    private @Nullable Admission admission;
+    private @Nullable Check admission;
 
     /** Runs mutators whose values have to be checked. */
-    public void during(Admission wanted, Runnable mutators) {
-        Admission before = admission;
+    public void during(Check wanted, Runnable mutators) {
+        Check before = admission;
         admission = wanted;
         try {
             mutators.run();
@@ -23,7 +29,7 @@ public final class ValueChecks {
 
     /** Rejects a value that could not be sent. */
     void check(Object value) {
-        Admission present = admission;
+        Check present = admission;
         if (present != null) {
             present.checkValue(value);
         }

@@ -52,7 +52,10 @@ abstract class Answer implements Iterator<byte[]> {
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
         ready.addAll(messages.missingAt(
-                peerSaw, unfinished, state.identity()::nextAnswer, event -> UnreadableObjects.alone(event, state)));
+                peerSaw,
+                unfinished,
+                state.identity()::nextAnswer,
+                event -> UnreadableObjects.alone(event, state.objects())));
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {

@@ -4,6 +4,7 @@ package org.crdt4j.replica.sync;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.Reaction;
@@ -99,9 +100,17 @@ final class AnswerReceiver {
         boolean isDone = state.version().covers(claims.seenBy(advance.header()));
         List<Integer> lost = isDone || !isMadeForThis(advance) ? List.of() : progress.lost();
         Reaction reaction = lost.isEmpty()
-                ? unreadable.askFor(advance.answer().sender(), replies)
+                ? askForStates(advance.answer().sender())
                 : Reactions.replying(List.of(replies.encode(new Message.Again(advance.answer(), lost))));
         return Reactions.waiting(reaction, answers.containsKey(advance.answer()));
+    }
+
+    /* a whole state replaces the many messages that are kept of an unreadable object */
+    private Reaction askForStates(ReplicaId peer) {
+        Message.AnswerId answer = new Message.AnswerId(peer, 0);
+        return Reactions.replying(unreadable.withLongMessages().stream()
+                .map(name -> replies.rangePull(new Message.Range(answer, name, name + '\0', VersionVector.empty())))
+                .toList());
     }
 
     private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> store) {

@@ -73,7 +73,10 @@ final class DigestReceiver {
         } else if (differs) {
             onDifference(digest, answer);
         }
-        return new Reaction(false, unreadable.askFor(answer, replies).iterator(), lacks);
+        if (!unreadable.withLongMessages().isEmpty()) {
+            answer.add(replies.pullRows()); // a range can only be requested from the sender of an answer
+        }
+        return new Reaction(false, answer.iterator(), lacks);
     }
 
     /* The versions are equal but the contents are not: one side has events beyond the version. They are requested too, since that is the

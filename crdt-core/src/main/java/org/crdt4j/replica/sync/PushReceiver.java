@@ -34,16 +34,18 @@ final class PushReceiver {
      * has already arrived in a row is skipped. */
 
     private final ReplicaState state;
+    private final IdentityGuard guard;
     private final UnreadableObjects unreadable;
     private final Claims claims;
     private final Scans scans;
     private final Supplier<HybridTimestamp> latestAcceptable;
 
-    PushReceiver(ReplicaState state, UnreadableObjects unreadable, Claims claims, Scans scans) {
+    PushReceiver(ReplicaState state, UnreadableObjects unreadable, Claims claims, Scans scans, IdentityGuard guard) {
         this.state = state;
         this.unreadable = unreadable;
         this.claims = claims;
         this.scans = scans;
+        this.guard = guard;
         this.latestAcceptable = state.settings().clock()::latestAcceptable;
     }
 
@@ -308,7 +310,7 @@ final class PushReceiver {
         if (part.context.isOnlyOf(origin)) {
             return false;
         }
-        if (state.unconfirmed.areUnsent() && part.context.max(state.id()) >= state.unconfirmed.first()) {
+        if (guard.isAmbiguous(part.context.max(state.id()))) {
             return true; // it may refer to other events with these numbers
         }
         for (ReplicaId seen : part.context.origins()) {

@@ -14,6 +14,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.compat.EventsAhead;
 import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -41,6 +42,10 @@ public final class Replies {
     private final Codec codec;
     final Runnable checkOpen;
     final Runnable force;
+
+    /* called before events of this replica may be sent in an answer */
+    private final Runnable onAnswer;
+
     private final RowBatch.Codecs rowCodecs;
     private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
@@ -51,11 +56,12 @@ public final class Replies {
     private VersionVector askedAt = VersionVector.empty();
     private int asked;
 
-    public Replies(ReplicaState state, Object lock, Runnable checkOpen, Runnable force) {
+    public Replies(ReplicaState state, Object lock, Runnable checkOpen, Runnable force, Runnable onAnswer) {
         this.state = state;
         this.lock = lock;
         this.checkOpen = checkOpen;
         this.force = force;
+        this.onAnswer = onAnswer;
         this.codec = state.codec();
         this.replay = new Replay(state);
         this.rowCodecs = RowBatch.Codecs.of(codec, state.settings().batchLimits());
@@ -145,7 +151,7 @@ public final class Replies {
 
     /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
     Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
-        state.unconfirmed.noteAnswer();
+        onAnswer.run();
         boolean isScan = pull.scan() || isBelowFloor(pull.version());
         byte[] events = isScan
                 ? null
@@ -213,14 +219,14 @@ public final class Replies {
         if (events == null) {
             return whole(seen);
         }
-        state.unconfirmed.noteAnswer();
+        onAnswer.run();
         force.run();
         return List.of(events).iterator();
     }
 
     /** Returns the rows of all that a peer at a version lacks, without a further round trip. */
     public Iterator<byte[]> whole(VersionVector seen) {
-        state.unconfirmed.noteAnswer();
+        onAnswer.run();
         Message.AnswerId answer = state.identity().nextAnswer();
         return isBelowFloor(seen)
                 ? new Objects(
@@ -247,7 +253,7 @@ public final class Replies {
             ObjectEntry<?, ?, ?> entry, VersionVector peerSaw, VersionVector header, PieceStream.Place place) {
         VersionVector floor = state.received().floor().join(entry.floor());
         return new PieceStream(
-                entry, state.identity().nextAnswer(), header, floor, entry.pieces(peerSaw, codec, null), place);
+                entry, state.identity().nextAnswer(), header, floor, LargeRow.of(entry, peerSaw, codec, null), place);
     }
 
     /** An answer with the fingerprint of each range of names. */

@@ -8,7 +8,6 @@ import org.crdt4j.replica.compat.ProtocolLevel;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.SyncRules;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 
 /**
  * The request that an answer is made for.
@@ -33,9 +32,7 @@ record Request(VersionVector since, CausalContext beyond, boolean list, long pro
 
     /** Whether the peer has the latest event of each origin on an object, and so all earlier ones. */
     boolean isMet(ObjectEntry<?, ?, ?> entry) {
-        if (beyond.isEmpty()
-                || entry instanceof UnreadableEntry
-                || !entry.floor().isEmpty()) {
+        if (beyond.isEmpty() || !entry.isReadable() || !entry.floor().isEmpty()) {
             return false;
         }
         VersionVector clock = entry.clock().vector();

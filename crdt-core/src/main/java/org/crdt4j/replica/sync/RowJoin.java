@@ -25,7 +25,6 @@ import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +42,11 @@ public final class RowJoin implements Assemblies.Join {
         this.unreadable = unreadable;
         this.state = state;
         this.scans = scans;
+    }
+
+    @Override
+    public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
+        return unreadable.entryOf(row);
     }
 
     /** Decodes and joins rows, and counts the refused ones. Returns those that were joined. */
@@ -206,7 +210,7 @@ public final class RowJoin implements Assemblies.Join {
             Message.Row listed = row;
             if (row.summary() != null) {
                 ObjectEntry<?, ?, ?> present = state.objects().find(row.name()).orElse(null);
-                listed = present == null || present instanceof UnreadableEntry || links == null
+                listed = present == null || !present.isReadable() || links == null
                         ? null
                         : DotSummary.resolve(row, seenBy.apply(links.since()), present::forEachDot);
             }

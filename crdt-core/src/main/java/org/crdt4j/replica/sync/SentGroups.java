@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.unreadable.UnreadableEntry;
 
 /** What an answer or a scan has sent of the objects that were changed together, so that it sends each group once. Not thread-safe. */
 final class SentGroups {
@@ -25,9 +24,7 @@ final class SentGroups {
     /** Whether an object was sent with its group, and has had no event since. */
     boolean contains(ObjectEntry<?, ?, ?> entry) {
         VersionVector clock = sent.get(entry.name());
-        return clock != null
-                && !(entry instanceof UnreadableEntry)
-                && clock.equals(entry.clock().vector());
+        return clock != null && entry.isReadable() && clock.equals(entry.clock().vector());
     }
 
     /** Records a group that does not fit into one message. */

@@ -7,10 +7,9 @@ import java.util.function.Consumer;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.identity.ReuseCheck;
+import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.PieceReceiver;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.repair.Audit;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 
@@ -30,33 +29,37 @@ public final class Synchronizer {
     private final Comparison comparison;
     private final Claims claims;
     private final Arrivals arrivals = new Arrivals();
-    private final ReuseCheck reuse;
-    private final Audit audit;
+    private final IdentityGuard guard;
     private final PushReceiver pushes;
     private final DigestReceiver digests;
     private final AnswerReceiver answers;
     private final ScanReceiver scans;
     private final PieceReceiver pieces;
 
-    public Synchronizer(ReplicaState state, Replies replies, UnreadableObjects unreadable, Comparison comparison) {
+    public Synchronizer(
+            ReplicaState state,
+            Replies replies,
+            Assemblies assemblies,
+            UnreadableObjects unreadable,
+            IdentityGuard guard,
+            Comparison comparison) {
         this.state = state;
         this.replies = replies;
         this.comparison = comparison;
+        this.guard = guard;
         claims = new Claims(state);
-        reuse = new ReuseCheck(state, replies);
-        audit = new Audit(state, replies);
         Scans open = new Scans();
         RowJoin joins = new RowJoin(state, open, unreadable);
-        pushes = new PushReceiver(state, unreadable, claims, open);
+        pushes = new PushReceiver(state, unreadable, claims, open, guard);
         digests = new DigestReceiver(state, claims, replies, unreadable, comparison);
         answers = new AnswerReceiver(state, claims, replies, unreadable, joins, arrivals);
         scans = new ScanReceiver(state, replies, joins, open, arrivals);
-        pieces = new PieceReceiver(state, unreadable, joins);
+        pieces = new PieceReceiver(state, assemblies, joins);
     }
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
     public Reaction receive(Message message, Consumer<Message> store) {
-        Reaction reaction = reuse.intercept(message);
+        Reaction reaction = guard.intercept(message);
         if (reaction == null) {
             reaction = react(message, store);
             pushes.releaseEarly(store);
@@ -99,14 +102,13 @@ public final class Synchronizer {
         throw WireInput.corrupt("a " + message.getClass().getSimpleName() + " from a peer");
     }
 
-    /* audits and comparisons use the messages of a scan */
+    /* comparisons use the messages of a scan */
     private Reaction onRangeDigest(Message.RangeDigest digest, Consumer<Message> store) {
         Message.Range range = digest.range();
         claims.check(range.header());
-        if (Audit.isAudit(range)) {
-            return audit.receive(range, claims.seenBy(range.header()), digest.fingerprint());
-        }
-        return range.isComparison() ? comparison.receive(digest) : scans.onRangeDigest(digest, store);
+        return range.isComparison()
+                ? comparison.receive(digest, claims.seenBy(range.header()))
+                : scans.onRangeDigest(digest, store);
     }
 
     /* the row takes its place in the answer once it is joined completely */
@@ -135,11 +137,6 @@ public final class Synchronizer {
             throw WireInput.corrupt("a stored " + message.getClass().getSimpleName());
         }
         state.visibility().publish();
-    }
-
-    /** Returns the next message of the {@link Audit}, if there is one. */
-    public Optional<byte[]> audit() {
-        return audit.next();
     }
 
     /** Returns the progress of the largest answer in transit. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
@@ -20,18 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The messages about one object that are not applied yet, in the order of arrival. Not thread-safe. */
 public final class KeptMessages {
 
-    /* Each is a protocol message about this object only, except for events on several objects: Rows has the object as a peer had it, AnyPush has an
-     * event, and RangeRows without a row says that a peer had nothing of the object. Messages may arrive late and in any order, so each stays
-     * valid whenever it is applied, here or at another replica.
-     *
-     * A whole state replaces the messages that its sender had seen.
-     *
-     * A row that is larger than a message is kept as a Rows message with the content of its last piece; the contents of the other pieces are kept
-     * separately. It is only passed on in pieces. */
-
-    /** The id for a message that is not part of an answer. */
-    public static final Message.AnswerId NO_ANSWER = new Message.AnswerId(new ReplicaId(0, 0), 0);
-
     private final String name;
     private final List<Message> messages = new ArrayList<>();
     private final IdentityHashMap<Message, List<byte[]>> otherPieces = new IdentityHashMap<>();
@@ -43,7 +30,7 @@ public final class KeptMessages {
     }
 
     /** Wraps a row in a message of its own. */
-    public static Message.Rows rows(Message.AnswerId answer, Message.Row row, VersionVector header) {
+    private static Message.Rows rows(Message.AnswerId answer, Message.Row row, VersionVector header) {
         return new Message.Rows(answer, 0, header, List.of(row));
     }
 
@@ -79,7 +66,7 @@ public final class KeptMessages {
         List<Message> stored = new ArrayList<>();
         for (Message message : messages) {
             if (message instanceof Message.Rows rows && otherPieces.containsKey(rows)) {
-                stored.addAll(pieces(rows, rows.rows().get(0), NO_ANSWER));
+                stored.addAll(pieces(rows, rows.rows().get(0), Message.AnswerId.NONE));
             } else {
                 stored.add(message);
             }
@@ -102,7 +89,7 @@ public final class KeptMessages {
         if (!(message instanceof Message.Piece piece)) {
             add(message, List.of());
         } else if (piece.isLast()) {
-            add(rows(NO_ANSWER, piece.row(), piece.header()), List.copyOf(restoredPieces));
+            add(Message.Rows.alone(piece.row(), piece.header()), List.copyOf(restoredPieces));
             restoredPieces.clear();
         } else {
             restoredPieces.add(piece.row().content());

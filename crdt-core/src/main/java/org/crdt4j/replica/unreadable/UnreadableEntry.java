@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
-import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
@@ -89,6 +89,16 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     }
 
     @Override
+    public boolean isReadable() {
+        return false;
+    }
+
+    @Override
+    public Optional<IncompatibleTypeException> whyUnreadable() {
+        return Optional.of(refusal());
+    }
+
+    @Override
     public <U extends Crdt<E, B>, E extends Delta<E>, B> ObjectEntry<U, E, B> as(CrdtType<U, E, B> wanted) {
         checkType(wanted);
         throw refusal();
@@ -122,12 +132,6 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
         return new Message.Row(name(), type().name(), clock().vector(), CausalContext.empty(), whole);
     }
 
-    /* the kept content arrived in messages, so each part fits into one */
-    @Override
-    public Iterator<Message.Row> pieces(VersionVector peerSaw, Codec codec, @Nullable Consumer<RuntimeException> lost) {
-        throw refusal();
-    }
-
     @Override
     public Decoded<Nothing> decode(Message.Row row, Codec codec, HybridTimestamp notAfter) {
         throw refusal();
@@ -154,7 +158,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     @Override
     public boolean joinAbsence(VersionVector senderSaw) {
         boolean wasEmpty = messages.isEmpty();
-        add(KeptMessages.absence(KeptMessages.NO_ANSWER, name(), senderSaw));
+        add(KeptMessages.absence(Message.AnswerId.NONE, name(), senderSaw));
         return !wasEmpty;
     }
 

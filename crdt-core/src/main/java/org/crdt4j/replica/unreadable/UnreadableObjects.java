@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
@@ -24,17 +25,17 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.large.Assembly;
+import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.large.WholeRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.sync.Reactions;
-import org.crdt4j.replica.sync.Replies;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the messages of unreadable objects, and decodes them as soon as possible. Guarded by the replica's lock. */
@@ -90,13 +91,12 @@ public final class UnreadableObjects {
     }
 
     /** Returns an event in a form that a peer can apply if it only has the kept messages of the objects. */
-    public static Message.AnyPush alone(Message.AnyPush event, ReplicaState state) {
+    public static Message.AnyPush alone(Message.AnyPush event, ObjectStore objects) {
         List<Message.Part> parts = event.parts().stream()
                 .map(part -> {
-                    UnreadableEntry entry =
-                            state.objects().unreadable().get(part.row().name());
-                    long previous =
-                            entry == null ? part.previous() : entry.messages().previous(event, part);
+                    long previous = objects.get(part.row().name()) instanceof UnreadableEntry entry
+                            ? entry.messages().previous(event, part)
+                            : part.previous();
                     return new Message.Part(previous, part.last(), part.row());
                 })
                 .toList();
@@ -128,7 +128,7 @@ public final class UnreadableObjects {
         boolean saysNothing = !row.leftOut().isEmpty() && row.leftOut().covers(clock);
         UnreadableEntry kept = unreadable(entry, reason);
         if (!saysNothing) {
-            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, row, header), whole.otherPieces());
+            kept.add(Message.Rows.alone(row, header), whole.otherPieces());
         }
         kept.clock().addAll(clock);
         state.reindex(kept, before);
@@ -154,7 +154,7 @@ public final class UnreadableObjects {
         if (state.objects().contains(entry)) {
             WholeRow whole = encoded(entry);
             VersionVector seen = state.version().join(entry.floor());
-            kept.add(KeptMessages.rows(KeptMessages.NO_ANSWER, whole.row(), seen), whole.otherPieces());
+            kept.add(Message.Rows.alone(whole.row(), seen), whole.otherPieces());
             state.replace(entry, kept);
             log(kept);
         } else {
@@ -170,7 +170,8 @@ public final class UnreadableObjects {
                     entry.row(VersionVector.empty(), codec.upTo(codec.limits().maxMessageBytes() / 2)));
         } catch (LimitExceededException tooLarge) {
             List<byte[]> contents = new ArrayList<>();
-            entry.pieces(VersionVector.empty(), codec, null).forEachRemaining(piece -> contents.add(piece.content()));
+            LargeRow.of(entry, VersionVector.empty(), codec, null)
+                    .forEachRemaining(piece -> contents.add(piece.content()));
             return WholeRow.of(
                     new Message.Row(
                             entry.name(),
@@ -187,7 +188,7 @@ public final class UnreadableObjects {
         if (!state.objects().contains(entry)) {
             if (!state.received().floor().isEmpty()) {
                 entry.add(KeptMessages.absence(
-                        KeptMessages.NO_ANSWER, entry.name(), state.received().floor()));
+                        Message.AnswerId.NONE, entry.name(), state.received().floor()));
             }
             state.add(entry);
             log(entry);
@@ -220,29 +221,22 @@ public final class UnreadableObjects {
         return isContext ? context[0] : CausalContext.empty();
     }
 
-    private List<String> withLongMessages() {
-        return state.objects().unreadable().values().stream()
-                .filter(entry ->
+    /** Returns some objects for which a whole state would be much shorter than the kept messages. */
+    public List<String> withLongMessages() {
+        return all().filter(entry ->
                         entry.messages().isLong(state.settings().batchLimits().rowBytes()))
                 .map(ObjectEntry::name)
                 .limit(MOST_REQUESTS)
                 .toList();
     }
 
-    /** Asks a peer for its identity if a whole state would replace many messages: a range can only be requested from the sender of an answer. */
-    public List<byte[]> askFor(List<byte[]> answer, Replies replies) {
-        if (!withLongMessages().isEmpty()) {
-            answer.add(replies.pullRows());
-        }
-        return answer;
+    /** Returns the objects that cannot be read, with the reasons. */
+    public List<Refusal> refusals() {
+        return all().map(entry -> new Refusal(entry.name(), entry.refusal())).toList();
     }
 
-    /** Requests the whole state of the objects for which many messages are kept. */
-    public Reaction askFor(ReplicaId peer, Replies replies) {
-        Message.AnswerId answer = new Message.AnswerId(peer, 0);
-        return Reactions.replying(withLongMessages().stream()
-                .map(name -> replies.rangePull(new Message.Range(answer, name, name + '\0', VersionVector.empty())))
-                .toList());
+    private Stream<UnreadableEntry> all() {
+        return state.objects().unreadable().stream().map(UnreadableEntry.class::cast);
     }
 
     /** Restores a stored message of an unreadable object. */
@@ -262,7 +256,7 @@ public final class UnreadableObjects {
     /** Decodes the restored objects that are readable, and logs the others. */
     public void restored() {
         readAll();
-        state.objects().unreadable().values().forEach(this::log);
+        all().forEach(this::log);
     }
 
     /** Records a type that is used here. Returns whether objects may have become readable. */
@@ -272,7 +266,7 @@ public final class UnreadableObjects {
 
     /** Decodes all objects that are readable now. */
     public void readAll() {
-        List.copyOf(state.objects().unreadable().values()).forEach(this::readAgain);
+        all().toList().forEach(this::readAgain);
     }
 
     /** Returns the object, decoded if that is now possible. */

@@ -27,6 +27,7 @@ import org.crdt4j.replica.large.DeltaSplitter;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ValueChecks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the replica
  * @param object the name of the object to change
  */
-public record Admission(Codec codec, HybridClock clock, ReplicaId id, String object) {
+public record Admission(Codec codec, HybridClock clock, ReplicaId id, String object) implements ValueChecks.Check {
 
     /* the overhead of a message for names, dots and times; the object's name adds up to three bytes per character */
     private static final int OVERHEAD = 512;
@@ -64,6 +65,7 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
     }
 
     /** Rejects a value that is too large or whose class the codec does not know. Returns whether it is known to be short. */
+    @Override
     public boolean checkValue(@Nullable Object value) {
         boolean isShort = isSurelySendable(Objects.requireNonNull(value, "value"));
         if (!isShort) {

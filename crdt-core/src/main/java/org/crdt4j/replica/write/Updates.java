@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.codec.Limits;
@@ -53,7 +54,7 @@ public final class Updates {
         this.journal = journal;
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
-        large = new LargeUpdates(state, journal);
+        large = new LargeUpdates(state);
     }
 
     /** Runs mutators and captures their exception, since their earlier changes stay. */
@@ -86,12 +87,12 @@ public final class Updates {
         }
     }
 
-    /** Adds a sink; one for confirmed events only gets none while earlier ones are unconfirmed and unsent. */
-    public Subscription addSink(Consumer<? super LocalEvent> sink, boolean onlyConfirmed) {
+    /** Adds a sink that misses the events which are made while it is paused. */
+    public Subscription addSink(Consumer<? super LocalEvent> sink, BooleanSupplier isPaused) {
         Objects.requireNonNull(sink, "sink");
         synchronized (replicaLock.lock) {
             replicaLock.checkReady();
-            return onlyConfirmed ? sinks.add(sink, state.unconfirmed::areUnsent) : sinks.add(sink);
+            return sinks.add(sink, isPaused);
         }
     }
 
@@ -268,7 +269,9 @@ public final class Updates {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordInPieces(Step<T, D, C> step, D delta) {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
-        large.keep(step.entry, delta, step.clockBefore);
+        if (!journal.keepsNothing()) {
+            large.store(step.entry, delta, step.clockBefore, journal::append);
+        }
         state.counters().add(Metric.LOCAL_EVENTS);
         tell(step.eventBefore + 1, () -> replies.digest(false), false);
     }
