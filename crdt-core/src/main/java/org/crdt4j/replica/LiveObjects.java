@@ -9,13 +9,12 @@ import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
-import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
 import org.crdt4j.replica.write.Mutator;
@@ -33,8 +32,7 @@ final class LiveObjects implements ObjectAccess {
     private final Listeners listeners;
     private final ObjectLookup lookup;
     private final RightsRequests rights;
-    private final ClockCorrection clockCorrection;
-    private final Journal journal;
+    private final Upkeep upkeep;
     private @Nullable Draft transaction;
 
     LiveObjects(
@@ -44,16 +42,14 @@ final class LiveObjects implements ObjectAccess {
             Listeners listeners,
             ObjectLookup lookup,
             RightsRequests rights,
-            ClockCorrection clockCorrection,
-            Journal journal) {
+            Upkeep upkeep) {
         this.state = state;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.listeners = listeners;
         this.lookup = lookup;
         this.rights = rights;
-        this.clockCorrection = clockCorrection;
-        this.journal = journal;
+        this.upkeep = upkeep;
     }
 
     @Override
@@ -164,10 +160,10 @@ final class LiveObjects implements ObjectAccess {
         return true;
     }
 
-    /** Corrects writes if the update has found the clock ahead, and writes a portion of a snapshot. Returns whether one is due. */
+    /** Must end each update of the application; the result is only there for {@link ReplicaLock#changing}. */
     boolean finishUpdate() {
-        clockCorrection.correct();
-        return journal.advanceIfDue(true);
+        upkeep.afterWrite();
+        return true;
     }
 
     @Override

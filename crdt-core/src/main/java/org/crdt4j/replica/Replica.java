@@ -23,6 +23,7 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.compaction.Compaction;
+import org.crdt4j.replica.compaction.Retention;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
 import org.crdt4j.replica.exchange.Waiters;
@@ -38,7 +39,6 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Reconciliation;
 import org.crdt4j.replica.rights.RightsRequests;
-import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -47,6 +47,7 @@ import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
 import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
@@ -80,8 +81,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * any call or message publishes the event. */
 
     private final String name;
-    private final InstantSource time;
-    private final long retentionMillis;
     private final Journal journal;
     private final ReplicaLock replicaLock;
     private final Object lock;
@@ -90,7 +89,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Listeners listeners;
     private final Replies replies;
     private final Updates updates;
-    private final ClockCorrection clockCorrection;
+    private final Upkeep upkeep;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
     private final Reconciliation reconciliation;
@@ -106,8 +105,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* each part uses only those that are created before it */
     Replica(ReplicaBuilder builder) {
         name = builder.name;
-        time = builder.time;
-        retentionMillis = builder.retention.toMillis();
+        InstantSource time = builder.time;
 
         /* the state, and what guards, stores and reports it */
         Storage storage = builder.storage;
@@ -128,20 +126,26 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         /* changes of the application */
         ObjectLookup lookup = new ObjectLookup(state, unreadable);
         updates = new Updates(state, replicaLock, replies, journal, listeners);
-        clockCorrection = new ClockCorrection(name, state, updates, lookup);
-        RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
-        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, clockCorrection, journal);
 
-        /* messages of peers */
+        /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
+        ClockCorrection clock = new ClockCorrection(name, state, updates, lookup);
+        Retention retention = new Retention(state, time, builder.retention, unconfirmed::dropped);
+        RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
+        upkeep = Upkeep.inOrder(clock, retention, retirement, retirement.handover(), rights, journal);
+        Upkeep ofWrites = Upkeep.inOrder(clock, journal);
+        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, ofWrites);
+
+        /* messages of peers */
         explanations = new Explanations(state);
         reconciliation =
                 new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
         synchronizer = new Synchronizer(
                 state, replies, assemblies, unreadable, new ReuseCheck(state, unconfirmed, replies), reconciliation);
         decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
-        reception = new Reception(state, synchronizer, retirement, rights, replies, journal, listeners, waiters);
+        reception = new Reception(
+                state, synchronizer, replies, journal, listeners, waiters, upkeep, retirement::leaveIdentity);
 
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);
@@ -273,11 +277,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public byte[] digest() {
         return replicaLock.changing(
                 () -> {
-                    clockCorrection.checkClock();
-                    List<ObjectEntry<?, ?, ?>> dropped = state.collect(time.millis(), retentionMillis);
-                    dropped.forEach(unconfirmed::dropped);
-                    state.counters().add(Metric.COLLECTED, dropped.size());
-                    retirement.followUp();
+                    upkeep.beforeDigest();
                     return replies.opening();
                 },
                 true);
@@ -323,7 +323,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* makes the replica ready to answer, and returns the complete version */
     private VersionVector prepare(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
-        clockCorrection.checkClock();
+        upkeep.beforeDeltas();
         return state.received().retirements().complete(seen);
     }
 

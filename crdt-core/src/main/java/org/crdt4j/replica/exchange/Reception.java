@@ -7,45 +7,46 @@ import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.identity.RetirementCoordinator;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
+import org.crdt4j.replica.upkeep.Upkeep;
 
 /** Receives the messages of peers and stores their results. Guarded by the replica's lock. */
 public final class Reception {
 
     private final ReplicaState state;
     private final Synchronizer synchronizer;
-    private final RetirementCoordinator retirement;
-    private final RightsRequests rights;
     private final Replies replies;
     private final Journal journal;
     private final Listeners listeners;
     private final Waiters waiters;
+    private final Upkeep upkeep;
+
+    /* takes a new identity, or throws its argument */
+    private final Consumer<DuplicateReplicaException> leaveIdentity;
 
     public Reception(
             ReplicaState state,
             Synchronizer synchronizer,
-            RetirementCoordinator retirement,
-            RightsRequests rights,
             Replies replies,
             Journal journal,
             Listeners listeners,
-            Waiters waiters) {
+            Waiters waiters,
+            Upkeep upkeep,
+            Consumer<DuplicateReplicaException> leaveIdentity) {
         this.state = state;
         this.synchronizer = synchronizer;
-        this.retirement = retirement;
-        this.rights = rights;
         this.replies = replies;
         this.journal = journal;
         this.listeners = listeners;
         this.waiters = waiters;
+        this.upkeep = upkeep;
+        this.leaveIdentity = leaveIdentity;
     }
 
     /** Receives one message, and counts it if it is refused. */
@@ -77,11 +78,9 @@ public final class Reception {
 
     private Reaction receiveNow(Incoming message) {
         Reaction reaction = apply(message);
-        retirement.handover().takeOrPassIdentities();
-        rights.answerRequests();
         listeners.flush();
         waiters.wake();
-        journal.advanceIfDue(false);
+        upkeep.afterMessage();
         return Reactions.refusing(reaction, state.counters().takeRefusedParts());
     }
 
@@ -91,9 +90,7 @@ public final class Reception {
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            Reaction reaction = applyUnderAnyIdentity(message, store);
-            retirement.renewIfRetired();
-            return reaction;
+            return applyUnderAnyIdentity(message, store);
         } finally {
             state.visibility().publish();
         }
@@ -103,7 +100,7 @@ public final class Reception {
         try {
             return synchronizer.receive(message, store);
         } catch (DuplicateReplicaException duplicate) { // nothing was changed
-            retirement.leaveIdentity(duplicate);
+            leaveIdentity.accept(duplicate);
             return synchronizer.receive(message, store);
         }
     }

@@ -22,13 +22,14 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
 import org.jspecify.annotations.Nullable;
 
 /** Passes identities from replicas that end to replicas that start. The methods of {@code Succession} are specified there. Thread-safe. */
-public final class Handover {
+public final class Handover implements Upkeep {
 
     /* Each identity that was ever handed over is an element "ID=LIVES OWNER" of an internal set: the number of replicas that have used it,
      * and its owner. Only the owner changes the element, and gives it to one other replica. So at most one replica may use an identity at
@@ -205,8 +206,9 @@ public final class Handover {
         return true;
     }
 
-    /** After a message, passes an identity on or adopts one, if that has become possible. Callers hold the lock. */
-    public void takeOrPassIdentities() {
+    /** Passes an identity on or adopts one, if that has become possible. */
+    @Override
+    public void afterMessage() {
         takeOver();
         if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
             newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));

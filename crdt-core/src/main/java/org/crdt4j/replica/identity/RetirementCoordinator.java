@@ -17,6 +17,7 @@ import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.Elements;
@@ -24,7 +25,7 @@ import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
 /** Retires other replicas, and gives this one a new identity when it was retired or duplicated. Guarded by the replica's lock. */
-public final class RetirementCoordinator {
+public final class RetirementCoordinator implements Upkeep {
 
     /* The events of an old identity keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
      * normal answer. Only a replica that still uses a retired identity is refused. */
@@ -142,8 +143,7 @@ public final class RetirementCoordinator {
             ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry = entry();
             var retirement = new Retirements.Retirement(
                     origin, version.get(origin), state.id(), state.identity().lastEvent() + 1);
-            state.visibility().close(entry);
-            updates.recordForAnswers(entry, entry.crdt().add(retirement.toText()));
+            updates.updateForAnswers(entry, set -> set.add(retirement.toText()));
         }
     }
 
@@ -155,7 +155,8 @@ public final class RetirementCoordinator {
     }
 
     /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */
-    public void followUp() {
+    @Override
+    public void beforeDigest() {
         VersionVector version = state.received().shortVersion();
         warnIfMany(version.size() + state.received().retirements().size());
         List<ReplicaId> again = version.origins().stream()
@@ -185,9 +186,14 @@ public final class RetirementCoordinator {
         }
     }
 
+    @Override
+    public void afterMessage() {
+        renewIfRetired();
+    }
+
     /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its
      * final event number, which no other replica knows for certain. */
-    public void renewIfRetired() {
+    private void renewIfRetired() {
         ReplicaId before = state.id();
         if (state.received().retirements().contains(before)
                 && state.received().retirements().isCovered(before, state.version())) {

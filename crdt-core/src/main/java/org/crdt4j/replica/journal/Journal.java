@@ -10,13 +10,14 @@ import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the records of a replica, decides when a snapshot is due, and remembers a failure of the storage. After a failure the replica must
  * stop: its memory has changes that a restart would lose, and these must not be published.
  */
-public final class Journal {
+public final class Journal implements Upkeep {
 
     private static final long MIN_RECORD_BYTES = 1 << 20;
 
@@ -183,21 +184,25 @@ public final class Journal {
         }
     }
 
-    /**
-     * Writes a portion of a snapshot if one is due; returns whether it was.
-     *
-     * @param mayDefer whether to leave that to a later change if the storage is busy
-     */
-    public boolean advanceIfDue(boolean mayDefer) {
-        boolean due = isDue();
-        if (due && isStorageReady(mayDefer)) {
+    @Override
+    public void afterWrite() {
+        advanceIfDue(true);
+    }
+
+    @Override
+    public void afterMessage() {
+        advanceIfDue(false);
+    }
+
+    /* an update need not wait for a busy storage; a thread that receives messages does, so that the snapshot keeps up */
+    private void advanceIfDue(boolean mayDefer) {
+        if (isDue() && isStorageReady(mayDefer)) {
             try {
                 advance();
             } catch (LimitExceededException refusal) { // nothing is lost: the records are still there
                 state.counters().refused(refusal);
             }
         }
-        return due;
     }
 
     /* a storage cannot start a snapshot while the previous one is being written to disk */

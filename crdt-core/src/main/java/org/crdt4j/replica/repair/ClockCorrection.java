@@ -16,13 +16,14 @@ import org.crdt4j.crdt.FutureWrites;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.Updates;
 
 /**
  * Corrects writes that were made while the clock was ahead: peers refuse their times, and so all later writes too. Guarded by the replica's lock.
  */
-public final class ClockCorrection {
+public final class ClockCorrection implements Upkeep {
 
     /* The clock is reset to the wall clock, and each write with a refused time gets a new event with the present time. The old event must stay unchanged,
      * since it may have reached a peer whose clock was ahead too. */
@@ -60,7 +61,8 @@ public final class ClockCorrection {
     }
 
     /** Checks whether the wall clock was set back, and corrects writes if necessary. */
-    public void checkClock() {
+    @Override
+    public void beforeDigest() {
         if (++checks > pause) {
             checks = 0;
             fruitless = false;
@@ -70,8 +72,18 @@ public final class ClockCorrection {
         takeOver();
     }
 
+    @Override
+    public void beforeDeltas() {
+        beforeDigest();
+    }
+
+    @Override
+    public void afterWrite() {
+        correct();
+    }
+
     /** Corrects writes if an update has detected that the clock is ahead. */
-    public void correct() {
+    private void correct() {
         HybridClock clock = state.settings().clock();
         if (!clock.isAhead() || fruitless) {
             return;

@@ -28,12 +28,13 @@ import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
 
 /** Requests rights of bounded counters from other replicas, and transfers rights on request. */
-public final class RightsRequests {
+public final class RightsRequests implements Upkeep {
 
     /* A request is an element of an internal set, so it spreads like any other change, even through replicas that do not know requests. It
      * names the one replica that should answer, so that the rights are not given twice. That replica transfers what it has, up to the
@@ -168,8 +169,9 @@ public final class RightsRequests {
         return unanswered.isEmpty();
     }
 
-    /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. Callers hold the lock. */
-    public void answerRequests() {
+    /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. */
+    @Override
+    public void afterMessage() {
         ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
         if (entry != null && !entry.clock().vector().equals(readAt)) {
             for (Object element : elements()) {

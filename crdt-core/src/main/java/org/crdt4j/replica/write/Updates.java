@@ -348,14 +348,21 @@ public final class Updates {
         listeners.flush();
     }
 
-    /** Records the changes of an object as an event that is not pushed. Peers get a digest, and fetch it with an answer. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void recordForAnswers(ObjectEntry<T, D, C> entry, D delta) {
+    /** Runs a mutator, and makes its delta an event that is not pushed. Peers get a digest, and fetch it with an answer. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateForAnswers(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
         Step<T, D, C> step = new Step<>(entry);
-        changed(entry, delta, null);
-        Announcement push = push(step, delta);
-        keep(step, delta, push);
-        boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
-        tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
+        try {
+            begin(entry);
+            D delta = deltaOf(step, mutator);
+            changed(entry, delta, null);
+            Announcement push = push(step, delta);
+            keep(step, delta, push);
+            boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
+            tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
+        } finally {
+            end();
+        }
     }
 
     /** Makes all changes of a transaction one event. If it throws, or the event cannot be sent or stored, nothing is changed. */

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.compaction;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
+
+/** Drops the objects that have been empty for longer than the retention. Guarded by the replica's lock. */
+public final class Retention implements Upkeep {
+
+    private final ReplicaState state;
+    private final InstantSource time;
+    private final long millis;
+    private final Consumer<ObjectEntry<?, ?, ?>> onDrop;
+
+    public Retention(
+            ReplicaState state, InstantSource time, Duration retention, Consumer<ObjectEntry<?, ?, ?>> onDrop) {
+        this.state = state;
+        this.time = time;
+        this.millis = retention.toMillis();
+        this.onDrop = onDrop;
+    }
+
+    @Override
+    public void beforeDigest() {
+        List<ObjectEntry<?, ?, ?>> dropped = state.collect(time.millis(), millis);
+        dropped.forEach(onDrop);
+        state.counters().add(Metric.COLLECTED, dropped.size());
+    }
+}
