@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -20,6 +21,7 @@ import org.crdt4j.replica.large.LargeUpdates;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.Sinks;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.PushedEvent;
 import org.crdt4j.replica.message.UnwrittenEvent;
 import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.Metric;
@@ -46,6 +48,7 @@ public final class Updates {
     private final Listeners listeners;
     private final Sinks<LocalEvent> sinks;
     private final LargeUpdates large;
+    private final Supplier<byte[]> digest;
 
     public Updates(ReplicaState state, ReplicaLock replicaLock, Replies replies, Journal journal, Listeners listeners) {
         this.state = state;
@@ -55,6 +58,7 @@ public final class Updates {
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
         large = new LargeUpdates(state);
+        digest = () -> replies.digest(false);
     }
 
     /** Runs mutators and captures their exception, since their earlier changes stay. */
@@ -201,9 +205,8 @@ public final class Updates {
             return state.identity().lastEvent() == eventBefore && delta.isBottom();
         }
 
-        /** Returns the origin's previous event on this object. One that was dropped with the object is at or below the floor. */
-        long previous() {
-            return Math.max(clockBefore, state.received().floor().get(state.id()));
+        long first() {
+            return eventBefore + 1;
         }
 
         /** Returns the last number of the event, whether the mutators have allocated numbers or not. */
@@ -216,25 +219,22 @@ public final class Updates {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> boolean recordUnwritten(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
         if (!journal.keepsNothing()
-                || !sinks.isEmpty()
+                || hasSinks()
                 || step.isNothing(delta)
                 || !isShort(entry.name(), entry.type().name(), SHORT_CONTENT)) {
             return false;
         }
-        state.history()
-                .recent()
-                .add(new UnwrittenEvent<>(
-                        state.id(),
-                        step.eventBefore + 1,
-                        step.last(),
-                        step.previous(),
-                        entry.name(),
-                        entry.type(),
-                        delta,
-                        state.codec().plain()));
-        state.recordLocal(entry, delta, step.eventBefore, step.clockBefore);
-        state.counters().add(Metric.LOCAL_EVENTS);
-        listeners.flush();
+        PushedEvent event = new UnwrittenEvent<>(
+                state.id(),
+                step.first(),
+                step.last(),
+                previous(step.clockBefore),
+                entry.name(),
+                entry.type(),
+                delta,
+                state.codec().plain());
+        apply(step, delta);
+        commit(step.first(), event, digest);
         return true;
     }
 
@@ -258,8 +258,9 @@ public final class Updates {
             refused = Admission.named(entry.name(), refusal);
             push = push(step, recorded);
         }
-        keep(step, recorded, push);
-        announce(push);
+        apply(step, recorded);
+        journal.append(push);
+        commit(step.first(), push.event, push);
         if (refused != null) {
             throw refused;
         }
@@ -267,13 +268,11 @@ public final class Updates {
 
     /* peers only get a digest, and fetch the update with an answer */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void recordInPieces(Step<T, D, C> step, D delta) {
-        state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
-        state.visibility().publish();
+        apply(step, delta);
         if (!journal.keepsNothing()) {
             large.store(step.entry, delta, step.clockBefore, journal::append);
         }
-        state.counters().add(Metric.LOCAL_EVENTS);
-        tell(step.eventBefore + 1, () -> replies.digest(false), false);
+        commit(step.first(), null, digest);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> D withdraw(Step<T, D, C> step, D delta) {
@@ -284,7 +283,7 @@ public final class Updates {
             listeners.observe(entry);
             return rest;
         }
-        return entry.withdraw(delta, state.id(), step.eventBefore + 1);
+        return entry.withdraw(delta, state.id(), step.first());
     }
 
     /* A sendable event. It is encoded when the storage or a sink needs it, or immediately if encoding could fail. */
@@ -326,24 +325,34 @@ public final class Updates {
         ObjectEntry<T, D, C> entry = step.entry;
         byte[] content = state.codec().plain().encode(entry.type().format(), delta);
         Message.Row row = Message.Row.ofDelta(entry.name(), entry.type(), content);
-        return new Announcement(new Message.Push(state.id(), step.eventBefore + 1, step.last(), step.previous(), row));
+        return new Announcement(
+                new Message.Push(state.id(), step.first(), step.last(), previous(step.clockBefore), row));
     }
 
-    private void announce(Announcement push) {
-        state.history().recent().add(push.event);
-        tell(push.event.first(), push, true);
+    /** Returns the previous event of this replica on an object. One that was dropped with the object is at or below the floor. */
+    private long previous(long inClock) {
+        return Math.max(inClock, state.received().floor().get(state.id()));
     }
 
-    private <T extends Crdt<D, C>, D extends Delta<D>, C> void keep(Step<T, D, C> step, D delta, Announcement push) {
+    /* readers need not wait until the event is stored */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void apply(Step<T, D, C> step, D delta) {
         state.recordLocal(step.entry, delta, step.eventBefore, step.clockBefore);
         state.visibility().publish();
-        journal.append(push);
-        state.counters().add(Metric.LOCAL_EVENTS);
     }
 
-    private void tell(long first, Supplier<byte[]> message, boolean isWhole) {
+    /**
+     * Completes an event that is applied and stored: counts it, and tells peers and listeners. Every event ends here.
+     *
+     * @param push the event, which is kept for peers that miss it; null if peers have to fetch it with an answer
+     * @param message what the sinks get, if there are any: the push, or otherwise a digest
+     */
+    private void commit(long first, @Nullable PushedEvent push, Supplier<byte[]> message) {
+        state.counters().add(Metric.LOCAL_EVENTS);
+        if (push != null) {
+            state.history().recent().add(push);
+        }
         if (hasSinks()) {
-            sinks.tell(new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), isWhole));
+            sinks.tell(new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), push != null));
         }
         listeners.flush();
     }
@@ -357,9 +366,10 @@ public final class Updates {
             D delta = deltaOf(step, mutator);
             changed(entry, delta, null);
             Announcement push = push(step, delta);
-            keep(step, delta, push);
-            boolean isWhole = !state.settings().rules().retiresByAnswersOnly();
-            tell(push.event.first(), () -> isWhole ? push.get() : replies.digest(false), isWhole);
+            apply(step, delta);
+            journal.append(push);
+            boolean isPushed = !state.settings().rules().retiresByAnswersOnly();
+            commit(step.first(), isPushed ? push.event : null, isPushed ? push : digest);
         } finally {
             end();
         }
@@ -379,11 +389,10 @@ public final class Updates {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push);
                 made = true;
-                state.counters().add(Metric.LOCAL_EVENTS);
-                complete(parts, push.event);
+                apply(parts, push.event);
                 isApplied = true;
                 state.visibility().publish();
-                announce(push);
+                commit(eventBefore + 1, push.event, push);
             }
         } finally {
             if (!made) {
@@ -399,12 +408,8 @@ public final class Updates {
     /* the part of an event on one object */
     private record Part<T extends Crdt<D, C>, D extends Delta<D>, C>(ObjectEntry<T, D, C> entry, D delta, long last) {
 
-        Message.Part message(ReplicaState state) {
-            /* an earlier event may have been dropped with the object; it is then at or below the floor */
-            long previous = Math.max(
-                    entry.clock().contiguous(state.id()),
-                    state.received().floor().get(state.id()));
-            byte[] content = state.codec().plain().encode(entry.type().format(), delta);
+        Message.Part message(long previous, Codec codec) {
+            byte[] content = codec.plain().encode(entry.type().format(), delta);
             return new Message.Part(previous, last, Message.Row.ofDelta(entry.name(), entry.type(), content));
         }
 
@@ -434,8 +439,9 @@ public final class Updates {
     }
 
     private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
-        List<Message.Part> messages =
-                parts.stream().map(part -> part.message(state)).toList();
+        List<Message.Part> messages = parts.stream()
+                .map(part -> part.message(previous(part.entry.clock().contiguous(state.id())), state.codec()))
+                .toList();
         Message.Part only = messages.get(0);
         return messages.size() == 1
                 ? new Message.Push(
@@ -444,7 +450,7 @@ public final class Updates {
                         state.id(), eventBefore + 1, state.identity().lastEvent(), messages);
     }
 
-    private void complete(List<Part<?, ?, ?>> parts, Message.AnyPush message) {
+    private void apply(List<Part<?, ?, ?>> parts, Message.AnyPush message) {
         parts.forEach(part -> part.apply(state));
         state.received().fill(state.id(), state.identity().lastEvent());
         if (message instanceof Message.AtomicPush push) {
