@@ -60,7 +60,7 @@ final class LiveObjects implements ObjectAccess {
         }
         ObjectEntry<?, ?, ?> entry = state.objects().get(object);
         if (entry == null) {
-            return query.apply(state.prepare(object, type).crdt());
+            return query.apply(state.objects().prepare(object, type).crdt());
         }
         return entry.isReadable() ? entry.as(type).ask(query, state.visibility()) : read(object, type, query);
     }

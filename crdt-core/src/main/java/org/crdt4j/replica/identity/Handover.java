@@ -2,25 +2,19 @@
 package org.crdt4j.replica.identity;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.SetChange;
-import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.exchange.Waiters;
-import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -58,6 +52,7 @@ public final class Handover implements Upkeep {
     private final ObjLongConsumer<ReplicaId> goOnAs;
     private final Supplier<ReplicaId> identities;
     private final boolean takesPart;
+    private final InternalSet<Turn> handedOver;
 
     /* identities that this replica has never used, and no other will */
     private final Set<ReplicaId> unused = new HashSet<>();
@@ -67,10 +62,6 @@ public final class Handover implements Upkeep {
 
     /* the replicas that are waiting for an identity */
     private final Set<ReplicaId> newcomers = new LinkedHashSet<>();
-
-    /* the parsed content of the internal set, and its clock at that time */
-    private List<Turn> read = List.of();
-    private VersionVector readAt = VersionVector.empty();
 
     /* the number of replicas that have used the current identity before */
     private long livesBefore;
@@ -90,6 +81,7 @@ public final class Handover implements Upkeep {
         this.goOnAs = goOnAs;
         this.identities = identities;
         this.takesPart = takesPart;
+        this.handedOver = new InternalSet<>(state.objects(), OBJECT, Turn::parse);
     }
 
     /* An identity that was handed over. While it waits for a newcomer, it names its last user: that replica has left, even if peers only now learn
@@ -112,37 +104,22 @@ public final class Handover implements Upkeep {
             return owner.equals(replica) || replica.equals(last);
         }
 
-        /* malformed elements, which a faulty member may have added, are ignored */
-        static Optional<Turn> parse(Object element) {
-            String[] parts = element instanceof String text ? text.split(" ", -1) : new String[0];
+        static Optional<Turn> parse(String text) {
+            String[] parts = text.split(" ", -1);
             if (parts.length < 2 || parts.length > 3) {
                 return Optional.empty();
             }
-            try {
-                VersionVector identity = VersionVector.parse(parts[0]);
-                ReplicaId origin = only(identity);
-                return Optional.of(new Turn(
-                        origin,
-                        identity.get(origin),
-                        only(VersionVector.parse(parts[1] + "=1")),
-                        parts.length == 2 ? null : only(VersionVector.parse(parts[2] + "=1"))));
-            } catch (CorruptDataException nonsense) {
-                return Optional.empty();
-            }
-        }
-
-        private static ReplicaId only(VersionVector vector) {
-            if (vector.size() != 1) {
-                throw new CorruptDataException("not one replica, but " + vector.size());
-            }
-            return vector.origins().get(0);
+            VersionVector lives = VersionVector.parse(parts[0]);
+            ReplicaId identity = InternalSet.onlyOrigin(lives);
+            ReplicaId last = parts.length == 2 ? null : InternalSet.replica(parts[2]);
+            return Optional.of(new Turn(identity, lives.get(identity), InternalSet.replica(parts[1]), last));
         }
     }
 
     /** Gives all identities of this replica to an heir; returns whether there was any. */
     public boolean handOver(ReplicaId heir) {
         return replicaLock.changing(() -> {
-            List<Turn> turns = turns();
+            List<Turn> turns = handedOver.elements();
             boolean hasNothing =
                     state.identity().lastEvent() == 0 && turns.stream().noneMatch(turn -> isFree(turn, turns));
             if (!takesPart || hasNothing || isMine(heir, turns)) {
@@ -150,7 +127,7 @@ public final class Handover implements Upkeep {
             }
             ReplicaId own = state.id();
             ReplicaId self = self();
-            updates.update(entry(), set -> {
+            update(set -> {
                 for (Turn turn : turns) {
                     if (turn.identity.equals(own)) {
                         set.remove(turn.toText());
@@ -186,20 +163,20 @@ public final class Handover implements Upkeep {
     }
 
     private boolean isWithoutIdentity(ReplicaId newcomer) {
-        List<Turn> turns = turns();
+        List<Turn> turns = handedOver.elements();
         return !isMine(newcomer, turns)
                 && state.received().max(newcomer) == 0
                 && turns.stream().noneMatch(turn -> turn.isAbout(newcomer));
     }
 
     private boolean passOnNow(ReplicaId newcomer) {
-        List<Turn> turns = turns();
+        List<Turn> turns = handedOver.elements();
         Optional<Turn> free = turns.stream().filter(turn -> isFree(turn, turns)).findFirst();
         if (free.isEmpty() || !isWithoutIdentity(newcomer)) {
             return false;
         }
         Turn given = putDown(free.get());
-        updates.update(entry(), set -> {
+        update(set -> {
             putDown(set, turns);
             replace(set, given, new Turn(given.identity, given.lives, newcomer, null));
         });
@@ -246,7 +223,7 @@ public final class Handover implements Upkeep {
         if (!takesPart || state.identity().lastEvent() > 0) {
             return;
         }
-        List<Turn> turns = turns();
+        List<Turn> turns = handedOver.elements();
         if (turns.isEmpty()) {
             return;
         }
@@ -257,7 +234,7 @@ public final class Handover implements Upkeep {
             state.identity().beginLife(turn.lives);
             livesBefore = turn.lives;
             if (turn.waits()) {
-                updates.update(entry(), set -> putDown(set, turns));
+                update(set -> putDown(set, turns));
             }
             replicaLock.lock.notifyAll();
         });
@@ -306,7 +283,7 @@ public final class Handover implements Upkeep {
     private boolean isExpecting() {
         return takesPart
                 && state.identity().lastEvent() == 0
-                && turns().stream()
+                && handedOver.elements().stream()
                         .anyMatch(turn ->
                                 turn.waits() && !state.received().retirements().contains(turn.identity));
     }
@@ -339,35 +316,14 @@ public final class Handover implements Upkeep {
     /* Whether all events of an identity have arrived; its last event is the handover. Waiting operations count as missing, since their numbers
      * would be used again. */
     private boolean isComplete(ReplicaId identity) {
-        long last = entry().clock().contiguous(identity);
+        long last = handedOver.clock().get(identity);
         return last > 0
                 && state.received().contiguous(identity) == last
                 && state.received().max(identity) == last
                 && !isAnyOperationPending();
     }
 
-    private List<Turn> turns() {
-        ObjectEntry<?, ?, ?> entry = state.objects().find(OBJECT).orElse(null);
-        if (entry == null) {
-            return List.of();
-        }
-        VersionVector clock = entry.clock().vector();
-        if (!clock.equals(readAt)) {
-            readAt = clock;
-            read = entry.hold(Crdt::value) instanceof Collection<?> elements
-                    ? elements.stream()
-                            .map(Turn::parse)
-                            .flatMap(Optional::stream)
-                            .toList()
-                    : List.of();
-        }
-        return read;
-    }
-
-    private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> entry() {
-        return state.objects()
-                .find(OBJECT)
-                .map(present -> present.as(AddWinsSet.<String>type()))
-                .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
+    private void update(Consumer<AddWinsSet<String>> mutators) {
+        updates.update(handedOver.entry(AddWinsSet.<String>type()), mutators);
     }
 }

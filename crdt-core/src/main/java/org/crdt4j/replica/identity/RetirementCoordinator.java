@@ -8,19 +8,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.store.Metric;
-import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Retirements;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
-import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
@@ -140,18 +137,11 @@ public final class RetirementCoordinator implements Upkeep {
     private void retireOne(ReplicaId origin) {
         VersionVector version = state.version();
         if (state.received().shortVersion().get(origin) > 0) {
-            ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry = entry();
+            var entry = Retirements.in(state.objects()).entry(GrowOnlySet.<String>type());
             var retirement = new Retirements.Retirement(
                     origin, version.get(origin), state.id(), state.identity().lastEvent() + 1);
             updates.updateForAnswers(entry, set -> set.add(retirement.toText()));
         }
-    }
-
-    private ObjectEntry<GrowOnlySet<String>, Elements<String>, SetChange<String>> entry() {
-        return state.objects()
-                .find(Retirements.OBJECT)
-                .map(present -> present.as(GrowOnlySet.<String>type()))
-                .orElseGet(() -> state.prepare(Retirements.OBJECT, GrowOnlySet.<String>type()));
     }
 
     /** Retires replicas again if more of their events have appeared since, and retires the previous identity of the storage. */

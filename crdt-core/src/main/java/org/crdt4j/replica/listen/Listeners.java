@@ -17,8 +17,8 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.store.Retirements;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of single objects and of name prefixes. Guarded by the replica's lock; the callback queue calls the listeners without it. */
@@ -103,7 +103,7 @@ public final class Listeners {
     /* the result is only valid until the next subscription changes */
     private List<? extends Recipient<? super ObjectChange<Object>>> recipientsOf(ObjectEntry<?, ?, ?> entry) {
         List<? extends Recipient<? super ObjectChange<Object>>> named = audienceOf(entry);
-        if (prefixed.isEmpty() || Retirements.isInternal(entry.name())) {
+        if (prefixed.isEmpty() || ObjectNames.isInternal(entry.name())) {
             return named;
         }
         List<Recipient<? super ObjectChange<Object>>> recipients = new ArrayList<>(named);

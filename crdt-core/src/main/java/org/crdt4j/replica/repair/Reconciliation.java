@@ -186,7 +186,7 @@ public final class Reconciliation implements Comparison {
         try {
             ObjectEntry<?, ?, ?> mine = state.objects().find(row.name()).orElse(null);
             if (mine == null) {
-                mine = state.prepare(row.name(), types.apply(row.type()));
+                mine = state.objects().prepare(row.name(), types.apply(row.type()));
             }
             byte[] content = mine.row(VersionVector.empty(), state.codec()).content();
             if (!mine.isUsed() || !Arrays.equals(content, row.content())) {

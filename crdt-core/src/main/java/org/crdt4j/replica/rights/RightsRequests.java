@@ -5,7 +5,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -14,18 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.causality.DotMap;
-import org.crdt4j.causality.DotSet;
+import java.util.function.Consumer;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
-import org.crdt4j.crdt.Causal;
-import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.ValueChange;
-import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
@@ -51,6 +46,7 @@ public final class RightsRequests implements Upkeep {
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final InstantSource time;
+    private final InternalSet<Request> open;
     private final List<Waiter> waiting = new ArrayList<>();
 
     /* the clock of the set when all requests were last answered */
@@ -61,6 +57,7 @@ public final class RightsRequests implements Upkeep {
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.time = time;
+        this.open = new InternalSet<>(state.objects(), OBJECT, Request::parse);
     }
 
     private record Waiter(String counter, BigInteger amount, List<Request> requests, CountDownLatch enough) {}
@@ -72,28 +69,16 @@ public final class RightsRequests implements Upkeep {
             return giver + " " + taker + " " + amount + " " + until + " " + counter;
         }
 
-        /* other elements are ignored: a later release may add new kinds */
-        static Optional<Request> parse(Object element) {
-            String[] parts = element instanceof String text ? text.split(" ", 5) : new String[0];
+        static Optional<Request> parse(String text) {
+            String[] parts = text.split(" ", 5);
             if (parts.length < 5) {
                 return Optional.empty();
             }
-            try {
-                long amount = Long.parseLong(parts[2]);
-                Request request =
-                        new Request(replica(parts[0]), replica(parts[1]), amount, Long.parseLong(parts[3]), parts[4]);
-                return amount > 0 && !request.giver.equals(request.taker) ? Optional.of(request) : Optional.empty();
-            } catch (CorruptDataException | NumberFormatException nonsense) {
-                return Optional.empty();
-            }
-        }
-
-        private static ReplicaId replica(String text) {
-            VersionVector vector = VersionVector.parse(text + "=1");
-            if (vector.size() != 1) {
-                throw new CorruptDataException("not one replica: " + text);
-            }
-            return vector.origins().get(0);
+            ReplicaId giver = InternalSet.replica(parts[0]);
+            ReplicaId taker = InternalSet.replica(parts[1]);
+            long amount = Long.parseLong(parts[2]);
+            Request request = new Request(giver, taker, amount, Long.parseLong(parts[3]), parts[4]);
+            return amount > 0 && !giver.equals(taker) ? Optional.of(request) : Optional.empty();
         }
     }
 
@@ -151,20 +136,18 @@ public final class RightsRequests implements Upkeep {
             }
         }
         Waiter waiter = new Waiter(counter, amount, requests, new CountDownLatch(1));
-        updates.update(requests(), set -> requests.forEach(request -> set.add(request.toText())));
+        update(set -> requests.forEach(request -> set.add(request.toText())));
         waiting.add(waiter);
         return Optional.of(waiter);
     }
 
     private boolean withdraw(Waiter waiter, Set<ReplicaId> silent) {
         waiting.removeIf(each -> each == waiter);
-        Set<?> open = elements();
-        List<Request> unanswered = waiter.requests.stream()
-                .filter(request -> open.contains(request.toText()))
-                .toList();
+        List<Request> unanswered =
+                waiter.requests.stream().filter(open.elements()::contains).toList();
         if (!unanswered.isEmpty()) {
             unanswered.forEach(request -> silent.add(request.giver));
-            updates.update(requests(), set -> unanswered.forEach(request -> set.remove(request.toText())));
+            update(set -> unanswered.forEach(request -> set.remove(request.toText())));
         }
         return unanswered.isEmpty();
     }
@@ -172,14 +155,11 @@ public final class RightsRequests implements Upkeep {
     /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. */
     @Override
     public void afterMessage() {
-        ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
-        if (entry != null && !entry.clock().vector().equals(readAt)) {
-            for (Object element : elements()) {
-                Request.parse(element)
-                        .filter(request -> request.giver.equals(state.id()))
-                        .ifPresent(this::answer);
-            }
-            readAt = entry.clock().vector();
+        if (!open.clock().equals(readAt)) {
+            open.elements().stream()
+                    .filter(request -> request.giver.equals(state.id()))
+                    .forEach(this::answer);
+            readAt = open.clock();
         }
         for (Waiter waiter : waiting) {
             if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
@@ -197,7 +177,7 @@ public final class RightsRequests implements Upkeep {
         counter(request.counter)
                 .ifPresent(
                         entry -> updates.update(entry, crdt -> crdt.transfer(given.longValueExact(), request.taker)));
-        updates.update(requests(), set -> set.remove(request.toText()));
+        update(set -> set.remove(request.toText()));
     }
 
     private BigInteger own(String counter) {
@@ -213,19 +193,7 @@ public final class RightsRequests implements Upkeep {
                 .map(entry -> entry.as(BoundedCounter.type()));
     }
 
-    private Set<?> elements() {
-        return state.objects()
-                .find(OBJECT)
-                .map(entry -> entry.hold(Crdt::value))
-                .filter(Collection.class::isInstance)
-                .map(elements -> new HashSet<Object>((Collection<?>) elements))
-                .orElseGet(HashSet::new);
-    }
-
-    private ObjectEntry<AddWinsSet<String>, Causal<DotMap<String, DotSet>>, SetChange<String>> requests() {
-        return state.objects()
-                .find(OBJECT)
-                .map(present -> present.as(AddWinsSet.<String>type()))
-                .orElseGet(() -> state.prepare(OBJECT, AddWinsSet.<String>type()));
+    private void update(Consumer<AddWinsSet<String>> mutators) {
+        updates.update(open.entry(AddWinsSet.<String>type()), mutators);
     }
 }

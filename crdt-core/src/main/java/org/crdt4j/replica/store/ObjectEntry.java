@@ -62,7 +62,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     public ObjectEntry(String name, CrdtType<T, D, C> type, T crdt, ReplicaContext context) {
         this.name = name;
-        this.isInternal = Retirements.isInternal(name);
+        this.isInternal = ObjectNames.isInternal(name);
         this.type = type;
         this.crdt = crdt;
         this.context = context;

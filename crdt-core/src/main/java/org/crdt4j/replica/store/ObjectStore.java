@@ -9,13 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.op.OperationObject;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a replica, by name. Guarded by the replica's lock, except for {@link #get} and {@link #find}. */
+/** The objects of a replica, by name. Guarded by the replica's lock, except for {@link #get}, {@link #find} and {@link #prepare}. */
 public final class ObjectStore {
 
     /* two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
@@ -30,9 +34,12 @@ public final class ObjectStore {
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final EmptyObjects empty = new EmptyObjects();
     private final Fingerprints fingerprints;
+    private final Supplier<ReplicaContext> contexts;
+    private long internalChanges;
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
 
-    ObjectStore(ReplicaSettings settings) {
+    ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts) {
+        this.contexts = contexts;
         fingerprints = new Fingerprints(settings, sorted, empty);
     }
 
@@ -44,6 +51,12 @@ public final class ObjectStore {
     /** Observes the changes of an object, if there is a listener for its name. */
     public void observe(ObjectEntry<?, ?, ?> entry) {
         observing.accept(entry);
+    }
+
+    /** Creates an object that is not added to this replica yet. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
+            String name, CrdtType<T, D, C> type) {
+        return ObjectEntry.of(name, type, contexts.get());
     }
 
     /** Returns the object with a name, null if there is none. */
@@ -114,9 +127,17 @@ public final class ObjectStore {
     /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
         fingerprints.changed(entry);
+        if (entry.isInternal) {
+            internalChanges++;
+        }
         if (hasPendingOperations(entry)) {
             pending.add(entry);
         }
+    }
+
+    /** Returns how often an internal object has changed. */
+    long internalChanges() {
+        return internalChanges;
     }
 
     /** Returns the objects that could not be sent or stored. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,13 +10,12 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Crdt;
-import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.message.Message;
 
 /**
  * The parts of a replica's state, and the changes that must keep them consistent with each other: a local event, a received one, a dropped
- * object, a new identity. Guarded by the replica's lock, except for {@link #prepare} and where a part says otherwise.
+ * object, a new identity. Guarded by the replica's lock, except where a part says otherwise.
  */
 public final class ReplicaState {
 
@@ -32,6 +30,7 @@ public final class ReplicaState {
     private final ObjectStore objects;
     private final Visibility visibility;
     private final Received received = new Received();
+    private final InternalSet<Retirements.Retirement> retired;
     private final EventHistory history;
     private final ReplicaCounters counters = new ReplicaCounters();
 
@@ -43,7 +42,8 @@ public final class ReplicaState {
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
         identity = new LocalIdentity(id);
-        objects = new ObjectStore(settings);
+        objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()));
+        retired = Retirements.in(objects);
         visibility = new Visibility(settings.rules());
         history = new EventHistory(settings.batchLimits());
     }
@@ -110,12 +110,6 @@ public final class ReplicaState {
         return events.isEmpty()
                 || received.covers(events)
                 || received.snapshot().join(entry.clock().snapshot()).covers(events);
-    }
-
-    /** Creates an object that is not added to this replica yet. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> prepare(
-            String name, CrdtType<T, D, C> type) {
-        return ObjectEntry.of(name, type, new ObjectContext(this, new MutableCausalContext()));
     }
 
     /** Returns a copy of an object that is not part of this replica, but takes event numbers from it. */
@@ -216,10 +210,8 @@ public final class ReplicaState {
     /** Must be called after every change of an object. */
     public void changed(ObjectEntry<?, ?, ?> entry) {
         objects.changed(entry);
-        if (entry.isInternal
-                && entry.name().equals(Retirements.OBJECT)
-                && entry.hold(Crdt::value) instanceof Collection<?> elements) {
-            received.retirements().read(elements);
+        if (entry.isInternal && entry.name().equals(Retirements.OBJECT)) {
+            retired.forEachNew(received.retirements()::add);
         }
     }
 

@@ -3,7 +3,6 @@ package org.crdt4j.replica.store;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.error.CorruptDataException;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the retired replicas, so that a version can leave out the entries that follow from its other entries. Not thread-safe. */
@@ -24,8 +22,6 @@ public final class Retirements {
 
     /** The name of the internal object that holds the retirements. */
     public static final String OBJECT = "\u0000retired";
-
-    private static final String INTERNAL = "\u0000";
 
     /**
      * One retirement.
@@ -42,52 +38,32 @@ public final class Retirements {
                     + VersionVector.of(by, event).toText();
         }
 
-        /* malformed elements, which a faulty member may have added, are ignored */
-        private static Optional<Retirement> parse(Object element) {
-            String[] parts = element instanceof String text ? text.split(" ", -1) : new String[0];
+        private static Optional<Retirement> parse(String text) {
+            String[] parts = text.split(" ", -1);
             if (parts.length != 2) {
                 return Optional.empty();
             }
-            try {
-                VersionVector what = VersionVector.parse(parts[0]);
-                VersionVector witness = VersionVector.parse(parts[1]);
-                if (what.size() != 1 || witness.size() != 1) {
-                    return Optional.empty();
-                }
-                ReplicaId gone = what.origins().get(0);
-                ReplicaId by = witness.origins().get(0);
-                return what.get(gone) > SyncRules.MOST_EVENTS
-                        ? Optional.empty()
-                        : Optional.of(new Retirement(gone, what.get(gone), by, witness.get(by)));
-            } catch (CorruptDataException nonsense) {
-                return Optional.empty();
-            }
+            VersionVector what = VersionVector.parse(parts[0]);
+            VersionVector witness = VersionVector.parse(parts[1]);
+            ReplicaId gone = InternalSet.onlyOrigin(what);
+            ReplicaId by = InternalSet.onlyOrigin(witness);
+            return what.get(gone) > SyncRules.MOST_EVENTS
+                    ? Optional.empty()
+                    : Optional.of(new Retirement(gone, what.get(gone), by, witness.get(by)));
         }
     }
 
-    /* the elements of the object and their meaning; also indexed by retired replica, and by author in the order of its events */
-    private final Map<Object, Optional<Retirement>> read = new HashMap<>();
+    /* by retired replica, and by author in the order of its events */
     private final Map<ReplicaId, List<Retirement>> ofGone = new HashMap<>();
     private final Map<ReplicaId, List<Retirement>> byAuthor = new HashMap<>();
     private int size;
 
-    /** Whether an object is internal. */
-    public static boolean isInternal(String name) {
-        return name.startsWith(INTERNAL);
+    /** Returns the set that holds the retirements of a replica. It only grows. */
+    public static InternalSet<Retirement> in(ObjectStore objects) {
+        return new InternalSet<>(objects, OBJECT, Retirement::parse);
     }
 
-    /** Reads the content of the object, which only grows. Parses only new elements. */
-    void read(Collection<?> elements) {
-        for (Object element : elements) {
-            if (!read.containsKey(element)) {
-                Optional<Retirement> retirement = Retirement.parse(element);
-                read.put(element, retirement);
-                retirement.ifPresent(this::add);
-            }
-        }
-    }
-
-    private void add(Retirement retirement) {
+    void add(Retirement retirement) {
         ofGone.computeIfAbsent(retirement.gone, gone -> new ArrayList<>()).add(retirement);
         List<Retirement> ofAuthor = byAuthor.computeIfAbsent(retirement.by, by -> new ArrayList<>());
         int at = ofAuthor.size();

@@ -87,7 +87,7 @@ public final class UnreadableObjects {
         CrdtType<?, ?, ?> type = types.get(row.type());
         return type == null
                 ? prepare(row.name(), row.type(), new MutableCausalContext(), types.unknown(row.type()))
-                : state.prepare(row.name(), type);
+                : state.objects().prepare(row.name(), type);
     }
 
     /** Returns an event in a form that a peer can apply if it only has the kept messages of the objects. */

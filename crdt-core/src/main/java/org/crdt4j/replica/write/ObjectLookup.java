@@ -25,7 +25,7 @@ public final class ObjectLookup {
             String object, CrdtType<T, D, C> type) {
         ObjectEntry<?, ?, ?> present = state.objects().get(object);
         if (present == null) {
-            ObjectEntry<T, D, C> entry = state.prepare(object, type);
+            ObjectEntry<T, D, C> entry = state.objects().prepare(object, type);
             state.objects().observe(entry);
             return entry;
         }
