@@ -13,7 +13,8 @@ import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Draft;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** Gives handles access to the objects of a replica: queries, single and atomic updates, and listeners. Thread-safe. */
 final class LiveObjects implements ObjectAccess {
 
-    private final ReplicaState state;
+    private final ObjectStore objects;
+    private final Visibility visibility;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Listeners listeners;
@@ -36,14 +38,16 @@ final class LiveObjects implements ObjectAccess {
     private @Nullable Draft transaction;
 
     LiveObjects(
-            ReplicaState state,
+            ObjectStore objects,
+            Visibility visibility,
             ReplicaLock replicaLock,
             Updates updates,
             Listeners listeners,
             ObjectLookup lookup,
             RightsRequests rights,
             Upkeep upkeep) {
-        this.state = state;
+        this.objects = objects;
+        this.visibility = visibility;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.listeners = listeners;
@@ -58,11 +62,11 @@ final class LiveObjects implements ObjectAccess {
         if (replicaLock.isInside()) {
             return read(object, type, query);
         }
-        ObjectEntry<?, ?, ?> entry = state.objects().get(object);
+        ObjectEntry<?, ?, ?> entry = objects.get(object);
         if (entry == null) {
-            return query.apply(state.objects().prepare(object, type).crdt());
+            return query.apply(objects.prepare(object, type).crdt());
         }
-        return entry.isReadable() ? entry.as(type).ask(query, state.visibility()) : read(object, type, query);
+        return entry.isReadable() ? entry.as(type).ask(query, visibility) : read(object, type, query);
     }
 
     @Override
@@ -107,7 +111,7 @@ final class LiveObjects implements ObjectAccess {
     /* a handle of routed objects may be used with several replicas, so it remembers no entry */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(ReplicatedObject<T, D, C> object) {
         ObjectEntry<T, D, C> entry = object.recent;
-        if (entry == null || !state.objects().contains(entry)) {
+        if (entry == null || !objects.contains(entry)) {
             entry = lookup.entry(object.name(), object.type());
             if (object.isIssuedBy(this)) {
                 object.recent = entry;
@@ -178,8 +182,8 @@ final class LiveObjects implements ObjectAccess {
     /** Takes over a listener from the replica that this one replaces. It first receives the difference between the two. */
     <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
             String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
-        Backlog.Differences known = before.replicaLock.reading(
-                () -> new Backlog(before.state).differences(before.lookup.entry(object, type)));
+        Backlog.Differences known =
+                before.replicaLock.reading(() -> before.listeners.snapshot(before.lookup.entry(object, type)));
         return replicaLock.changing(() -> listeners.goOn(lookup.entry(object, type), known, listener));
     }
 

@@ -35,6 +35,7 @@ import org.crdt4j.replica.inspect.Invariants;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.journal.Recovery;
 import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Reconciliation;
@@ -117,35 +118,52 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         journal = new Journal(storage, state, assemblies);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
-        waiters = new Waiters(state, replicaLock);
-        listeners = new Listeners(state, lock, replicaLock.calls);
+        waiters = new Waiters(state.received(), replicaLock);
+        listeners = new Listeners(
+                state.objects(),
+                state.received(),
+                state.visibility(),
+                new Backlog(settings, state.identity()),
+                lock,
+                replicaLock.calls);
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         unreadable = new UnreadableObjects(name, state, types);
 
         /* changes of the application */
-        ObjectLookup lookup = new ObjectLookup(state, unreadable);
+        ObjectLookup lookup =
+                new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
         updates = new Updates(state, replicaLock, replies, journal, listeners);
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         ClockCorrection clock = new ClockCorrection(name, state, updates, lookup);
         Retention retention = new Retention(state, time, builder.retention, unconfirmed::dropped);
-        RightsRequests rights = new RightsRequests(state, replicaLock, updates, time);
+        RightsRequests rights =
+                new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         upkeep = Upkeep.inOrder(clock, retention, retirement, retirement.handover(), rights, journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, journal);
-        objects = new LiveObjects(state, replicaLock, updates, listeners, lookup, rights, ofWrites);
+        objects = new LiveObjects(
+                state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
         /* messages of peers */
-        explanations = new Explanations(state);
+        explanations = new Explanations(settings, state.received(), state.history());
         reconciliation =
                 new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
         synchronizer = new Synchronizer(
                 state, replies, assemblies, unreadable, new ReuseCheck(state, unconfirmed, replies), reconciliation);
         decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
         reception = new Reception(
-                state, synchronizer, replies, journal, listeners, waiters, upkeep, retirement::leaveIdentity);
+                state.visibility(),
+                state.counters(),
+                synchronizer,
+                replies,
+                journal,
+                listeners,
+                waiters,
+                upkeep,
+                retirement::leaveIdentity);
 
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);
@@ -324,7 +342,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private VersionVector prepare(VersionVector seen) {
         Objects.requireNonNull(seen, "seen");
         upkeep.beforeDeltas();
-        return state.received().retirements().complete(seen);
+        return state.received().complete(seen);
     }
 
     @Override
@@ -416,7 +434,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
         synchronized (lock) {
             replicaLock.checkReady();
-            return Compaction.run(state, versions);
+            return Compaction.run(state.objects(), state.received(), versions);
         }
     }
 

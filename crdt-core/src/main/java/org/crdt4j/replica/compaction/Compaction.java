@@ -4,7 +4,8 @@ package org.crdt4j.replica.compaction;
 import java.util.Collection;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.Received;
 
 /** Drops the metadata that all replicas have seen and none needs. */
 public final class Compaction {
@@ -12,16 +13,16 @@ public final class Compaction {
     private Compaction() {}
 
     /** Compacts all objects. Does nothing and returns false if this replica has not seen all events that the versions cover. */
-    public static boolean run(ReplicaState state, Collection<VersionVector> versions) {
-        VersionVector stable = state.version();
+    public static boolean run(ObjectStore objects, Received received, Collection<VersionVector> versions) {
+        VersionVector stable = received.version();
         for (VersionVector version : versions) {
-            if (!state.version().covers(version)) {
+            if (!received.version().covers(version)) {
                 return false;
             }
-            stable = stable.meet(state.received().retirements().complete(version));
+            stable = stable.meet(received.complete(version));
         }
-        for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
-            state.objects().compact(entry, stable);
+        for (ObjectEntry<?, ?, ?> entry : objects.all()) {
+            objects.compact(entry, stable);
         }
         return true;
     }

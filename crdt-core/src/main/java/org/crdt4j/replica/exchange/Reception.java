@@ -10,7 +10,8 @@ import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ReplicaCounters;
+import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -19,7 +20,8 @@ import org.crdt4j.replica.upkeep.Upkeep;
 /** Receives the messages of peers and stores their results. Guarded by the replica's lock. */
 public final class Reception {
 
-    private final ReplicaState state;
+    private final Visibility visibility;
+    private final ReplicaCounters counters;
     private final Synchronizer synchronizer;
     private final Replies replies;
     private final Journal journal;
@@ -31,7 +33,8 @@ public final class Reception {
     private final Consumer<DuplicateReplicaException> leaveIdentity;
 
     public Reception(
-            ReplicaState state,
+            Visibility visibility,
+            ReplicaCounters counters,
             Synchronizer synchronizer,
             Replies replies,
             Journal journal,
@@ -39,7 +42,8 @@ public final class Reception {
             Waiters waiters,
             Upkeep upkeep,
             Consumer<DuplicateReplicaException> leaveIdentity) {
-        this.state = state;
+        this.visibility = visibility;
+        this.counters = counters;
         this.synchronizer = synchronizer;
         this.replies = replies;
         this.journal = journal;
@@ -54,7 +58,7 @@ public final class Reception {
         try {
             return receiveNow(message);
         } catch (CrdtException refusal) {
-            state.counters().refused(refusal);
+            counters.refused(refusal);
             throw refusal;
         }
     }
@@ -69,7 +73,7 @@ public final class Reception {
                 if (!reactions.isEmpty()) {
                     return reactions; // it is refused again, and counted, when it is first in the list
                 }
-                state.counters().refused(refusal);
+                counters.refused(refusal);
                 throw refusal;
             }
         }
@@ -81,7 +85,7 @@ public final class Reception {
         listeners.flush();
         waiters.wake();
         upkeep.afterMessage();
-        return Reactions.refusing(reaction, state.counters().takeRefusedParts());
+        return Reactions.refusing(reaction, counters.takeRefusedParts());
     }
 
     private Reaction apply(Incoming incoming) {
@@ -92,7 +96,7 @@ public final class Reception {
         try {
             return applyUnderAnyIdentity(message, store);
         } finally {
-            state.visibility().publish();
+            visibility.publish();
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.write.ReplicaLock;
 
 /** The threads that wait until the replica has seen a version. Guarded by the replica's lock, which is not held while waiting. */
@@ -17,12 +17,12 @@ public final class Waiters {
     /* "over" is called when the wait ends, successfully or not */
     private record Waiter(VersionVector wanted, Runnable over) {}
 
-    private final ReplicaState state;
+    private final Received received;
     private final ReplicaLock replicaLock;
     private final List<Waiter> waiting = new ArrayList<>();
 
-    public Waiters(ReplicaState state, ReplicaLock replicaLock) {
-        this.state = state;
+    public Waiters(Received received, ReplicaLock replicaLock) {
+        this.received = received;
         this.replicaLock = replicaLock;
     }
 
@@ -81,7 +81,7 @@ public final class Waiters {
     }
 
     private boolean hasSeen(VersionVector wanted) {
-        if (state.version().covers(wanted)) {
+        if (received.version().covers(wanted)) {
             return true;
         }
         replicaLock.checkReady();
@@ -95,7 +95,7 @@ public final class Waiters {
     /** Wakes the waiters whose versions are now covered. */
     void wake() {
         if (!waiting.isEmpty()) {
-            VersionVector version = state.version();
+            VersionVector version = received.version();
             waiting.stream().filter(waiter -> version.covers(waiter.wanted)).forEach(waiter -> waiter.over.run());
         }
     }

@@ -213,7 +213,7 @@ public final class Handover implements Upkeep {
     /* an identity that was retired in the meantime is useless */
     private void replace(AddWinsSet<String> set, Turn before, Turn after) {
         set.remove(before.toText());
-        if (!state.received().retirements().contains(after.identity)) {
+        if (!state.received().isRetired(after.identity)) {
             set.add(after.toText());
         }
     }
@@ -247,7 +247,7 @@ public final class Handover implements Upkeep {
             if (!takesPart
                     || state.identity().lastEvent() > 0
                     || state.received().max(identity) > last
-                    || state.received().retirements().contains(identity)
+                    || state.received().isRetired(identity)
                     || !state.history().early().isEmpty()
                     || isAnyOperationPending()) {
                 return false;
@@ -284,14 +284,13 @@ public final class Handover implements Upkeep {
         return takesPart
                 && state.identity().lastEvent() == 0
                 && handedOver.elements().stream()
-                        .anyMatch(turn ->
-                                turn.waits() && !state.received().retirements().contains(turn.identity));
+                        .anyMatch(turn -> turn.waits() && !state.received().isRetired(turn.identity));
     }
 
     /* whether this replica may use the identity or give it away */
     private boolean isFree(Turn turn, List<Turn> turns) {
         return !turn.identity.equals(state.id())
-                && !state.received().retirements().contains(turn.identity)
+                && !state.received().isRetired(turn.identity)
                 && isMine(turn.owner, turns)
                 && isComplete(turn.identity);
     }

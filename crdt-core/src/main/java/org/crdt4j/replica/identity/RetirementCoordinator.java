@@ -185,8 +185,7 @@ public final class RetirementCoordinator implements Upkeep {
      * final event number, which no other replica knows for certain. */
     private void renewIfRetired() {
         ReplicaId before = state.id();
-        if (state.received().retirements().contains(before)
-                && state.received().retirements().isCovered(before, state.version())) {
+        if (state.received().isRetired(before) && state.received().retirements().isCovered(before, state.version())) {
             become(nextIncarnation());
             retireOne(before);
         }

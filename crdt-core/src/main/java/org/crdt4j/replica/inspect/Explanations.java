@@ -16,8 +16,10 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Explanation;
 import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.EventHistory;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.unreadable.UnreadableEntry;
 
 /** Describes the state of objects, for debugging. Guarded by the replica's lock. */
@@ -25,18 +27,20 @@ public final class Explanations {
 
     private static final int MAX_VALUE_CHARACTERS = 200;
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final Received received;
+    private final EventHistory history;
 
-    public Explanations(ReplicaState state) {
-        this.state = state;
+    public Explanations(ReplicaSettings settings, Received received, EventHistory history) {
+        this.settings = settings;
+        this.received = received;
+        this.history = history;
     }
 
     /** Describes an object; takes as long as encoding it. */
     public Explanation of(ObjectEntry<?, ?, ?> entry) {
-        Set<String> together = new TreeSet<>(state.history()
-                .atomic()
-                .unit(entry.name(), VersionVector.empty())
-                .names());
+        Set<String> together = new TreeSet<>(
+                history.atomic().unit(entry.name(), VersionVector.empty()).names());
         together.remove(entry.name());
         List<RuntimeException> failures = new ArrayList<>();
         long bytes = bytes(entry, failures);
@@ -48,7 +52,7 @@ public final class Explanations {
                         : text(entry) + " (not sent to peers, as something in it cannot be encoded: "
                                 + failures.get(0).getMessage() + ")",
                 bytes,
-                origins(entry, state.version()),
+                origins(entry, received.version()),
                 entry.operations().map(operations -> operations.pending()).orElse(0),
                 entry.operations().map(operations -> operations.missing()).orElse(CausalContext.empty()),
                 together);
@@ -59,7 +63,7 @@ public final class Explanations {
             return unreadable.messages().bytes();
         }
         long bytes = 0;
-        Iterator<Message.Row> pieces = LargeRow.of(entry, VersionVector.empty(), state.codec(), failures::add);
+        Iterator<Message.Row> pieces = LargeRow.of(entry, VersionVector.empty(), settings.codec(), failures::add);
         while (pieces.hasNext()) {
             bytes += pieces.next().content().length;
         }

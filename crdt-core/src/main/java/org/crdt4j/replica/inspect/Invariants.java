@@ -49,13 +49,11 @@ public final class Invariants {
                     "own events up to " + state.identity().lastEvent() + ", but the version says " + state.version());
         }
         VersionVector version = state.version();
-        if (!state.received()
-                .shortVersion()
-                .equals(state.received().retirements().shorten(version, version))) {
+        if (!state.received().shortVersion().equals(state.received().shorten(version, version))) {
             throw new IllegalStateException("the version " + version + " is given as "
                     + state.received().shortVersion());
         }
-        if (!state.received().retirements().complete(version).equals(version)) {
+        if (!state.received().complete(version).equals(version)) {
             throw new IllegalStateException("the version " + version + " covers one of "
                     + state.received().retirements() + ", and not all that was there of the retired replica");
         }

@@ -13,8 +13,10 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaSettings;
 
 /**
  * Stores updates of one object that are larger than a message. The storage gets the changes as the pieces of a row, and peers request them.
@@ -22,10 +24,14 @@ import org.crdt4j.replica.store.ReplicaState;
  */
 public final class LargeUpdates {
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
+    private final Received received;
 
-    public LargeUpdates(ReplicaState state) {
-        this.state = state;
+    public LargeUpdates(ReplicaSettings settings, LocalIdentity identity, Received received) {
+        this.settings = settings;
+        this.identity = identity;
+        this.received = received;
     }
 
     /**
@@ -59,7 +65,7 @@ public final class LargeUpdates {
     }
 
     private byte[] encode(Message.Piece piece) {
-        return state.codec().encode(MessageFormat.INSTANCE, piece);
+        return settings.codec().encode(MessageFormat.INSTANCE, piece);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Iterator<Message.Piece> pieces(
@@ -67,10 +73,10 @@ public final class LargeUpdates {
         VersionVector before = seenBefore(entry, clockBefore);
         return new PieceStream(
                 entry,
-                state.identity().nextAnswer(),
-                state.version(),
+                identity.nextAnswer(),
+                received.version(),
                 entry.floor(),
-                LargeRow.ofUpdate(entry, delta, before, state.codec()),
+                LargeRow.ofUpdate(entry, delta, before, settings.codec()),
                 () -> null);
     }
 
@@ -78,7 +84,7 @@ public final class LargeUpdates {
     private VersionVector seenBefore(ObjectEntry<?, ?, ?> entry, long clockBefore) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         entry.clock().vector().forEach(entries::put);
-        entries.put(state.id(), clockBefore);
+        entries.put(identity.id(), clockBefore);
         entries.values().removeIf(event -> event == 0);
         return VersionVector.copyOf(entries);
     }

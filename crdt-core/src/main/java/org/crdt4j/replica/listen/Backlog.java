@@ -14,8 +14,9 @@ import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backlog {
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
     private final Map<ObjectEntry<?, ?, ?>, Before> objects = new LinkedHashMap<>();
     private volatile boolean empty = true;
 
@@ -54,8 +56,9 @@ public final class Backlog {
      */
     record Difference(ObjectEntry<?, ?, ?> entry, boolean local, Supplier<List<?>> changes) {}
 
-    public Backlog(ReplicaState state) {
-        this.state = state;
+    public Backlog(ReplicaSettings settings, LocalIdentity identity) {
+        this.settings = settings;
+        this.identity = identity;
     }
 
     boolean isEmpty() {
@@ -102,7 +105,7 @@ public final class Backlog {
     }
 
     /** Takes a snapshot of an object, to compare with its later state. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
+    <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
         if (entry.crdt() instanceof ExpiringMap<?, ?> map) {
             /* only the live object knows which entries have expired */
             Map<?, ?> before = map.value();
@@ -112,8 +115,7 @@ public final class Backlog {
             };
         }
         /* a separate context: the replica has already seen the events that the copy is to receive */
-        ReplicaContext surroundings =
-                ReplicaContext.of(state.id(), state.settings().clock(), () -> 0L);
+        ReplicaContext surroundings = ReplicaContext.of(identity.id(), settings.clock(), () -> 0L);
         surroundings.context().addAll(entry.clock().snapshot());
         T before = entry.copy(surroundings).crdt();
         return now -> {

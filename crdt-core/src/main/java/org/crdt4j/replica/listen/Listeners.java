@@ -18,7 +18,9 @@ import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.Visibility;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of single objects and of name prefixes. Guarded by the replica's lock; the callback queue calls the listeners without it. */
@@ -29,7 +31,8 @@ public final class Listeners {
     /* An object is only observed while it has listeners. The changes of a message or an update are announced when all are applied, so
      * that every listener sees the version that belongs to the change. */
 
-    private final ReplicaState state;
+    private final ObjectStore objects;
+    private final Received received;
     private final Object lock;
     private final Callbacks calls;
     private final Backlog backlog;
@@ -45,14 +48,21 @@ public final class Listeners {
     /* the listeners of a name, which may not have an object yet, and the type that they expect */
     private record Audience(String typeName, List<Recipient<ObjectChange<Object>>> listeners) {}
 
-    public Listeners(ReplicaState state, Object lock, Callbacks calls) {
-        this.state = state;
+    public Listeners(
+            ObjectStore objects,
+            Received received,
+            Visibility visibility,
+            Backlog backlog,
+            Object lock,
+            Callbacks calls) {
+        this.objects = objects;
+        this.received = received;
         this.lock = lock;
         this.calls = calls;
-        backlog = new Backlog(state);
+        this.backlog = backlog;
         callbacks = calls.forListeners(new Rest());
-        state.objects().observeBy(this::observe);
-        state.visibility().beforeChanges(this::changing);
+        objects.observeBy(this::observe);
+        visibility.beforeChanges(this::changing);
     }
 
     /* the merged changes, which are delivered after all single ones */
@@ -82,7 +92,7 @@ public final class Listeners {
     /* for the current listeners */
     private Runnable callsOf(Backlog.Difference difference) {
         String name = difference.entry().name();
-        VersionVector version = state.received().shortVersion();
+        VersionVector version = received.shortVersion();
         List<Recipient<? super ObjectChange<Object>>> recipients = List.copyOf(recipientsOf(difference.entry()));
         return () -> {
             if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
@@ -123,6 +133,11 @@ public final class Listeners {
         local = areLocal;
     }
 
+    /** Takes a snapshot of an object, for a listener that {@linkplain #goOn continues} at another replica. */
+    public Backlog.Differences snapshot(ObjectEntry<?, ?, ?> entry) {
+        return backlog.differences(entry);
+    }
+
     public Subscription add(
             ObjectEntry<?, ?, ?> entry, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
         String typeName = entry.type().name();
@@ -147,7 +162,7 @@ public final class Listeners {
     public Subscription goOn(
             ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
         Supplier<List<?>> changes = known.until(entry);
-        VersionVector version = state.received().shortVersion();
+        VersionVector version = received.shortVersion();
         Consumer<Object> first = value -> changes.get()
                 .forEach(change -> listener.accept(new ObjectChange<>(entry.name(), change, false, version)));
         return add(entry, first, listener);
@@ -159,18 +174,17 @@ public final class Listeners {
             Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
-        state.objects().startingWith(prefix).forEach(this::settle);
+        objects.startingWith(prefix).forEach(this::settle);
         Recipient<ObjectChange<?>> added = new Recipient<>(listener, calls.failures);
         if (first != null) {
             Map<String, Object> values = new TreeMap<>();
-            state.objects()
-                    .startingWith(prefix)
+            objects.startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
                     .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
             callbacks.add(added.call(first, Collections.unmodifiableMap(values)));
         }
         prefixed.add(prefix, added);
-        state.objects().startingWith(prefix).forEach(this::observe);
+        objects.startingWith(prefix).forEach(this::observe);
         return () -> removePrefixed(prefix, added);
     }
 
@@ -178,7 +192,7 @@ public final class Listeners {
         gone.leave();
         synchronized (lock) {
             if (prefixed.remove(prefix, gone)) {
-                state.objects().startingWith(prefix).forEach(this::observe);
+                objects.startingWith(prefix).forEach(this::observe);
             }
         }
     }
@@ -189,7 +203,7 @@ public final class Listeners {
             Audience rest = byName.get(name);
             if (rest != null && rest.listeners.remove(recipient) && rest.listeners.isEmpty()) {
                 byName.remove(name);
-                state.objects().find(name).ifPresent(this::observe);
+                objects.find(name).ifPresent(this::observe);
             }
         }
     }
@@ -225,7 +239,7 @@ public final class Listeners {
         if (pending.isEmpty()) {
             return;
         }
-        VersionVector version = state.received().shortVersion();
+        VersionVector version = received.shortVersion();
         for (Pending each : pending) {
             ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
             for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {

@@ -41,7 +41,7 @@ final class Audit {
         if (!state.isSettled()) {
             return Optional.empty();
         }
-        ValueHash hash = new ValueHash(state);
+        ValueHash hash = new ValueHash(state.settings(), state.objects());
         String high = "";
         for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, "")) {
             if (hash.work() >= ENOUGH) {
@@ -61,7 +61,7 @@ final class Audit {
         if (!version.equals(state.version()) || !state.isSettled()) {
             return Reactions.NOTHING;
         }
-        ValueHash hash = new ValueHash(state);
+        ValueHash hash = new ValueHash(state.settings(), state.objects());
         state.objects().between(range.low(), range.high()).forEach(hash::add);
         if (hash.sum().equals(theirs)) {
             return Reactions.NOTHING;

@@ -19,7 +19,8 @@ import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.store.DotLimit;
 import org.crdt4j.replica.store.DotlessEntry;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,9 +53,9 @@ public final class ValueHash {
     private long work;
 
     /** Creates the fingerprint of no object. The caller holds the replica's lock. */
-    public ValueHash(ReplicaState state) {
-        state.objects().fingerprints().ofVisible(); // finds out which objects are empty
-        this.secret = state.settings().secret();
+    public ValueHash(ReplicaSettings settings, ObjectStore objects) {
+        objects.fingerprints().ofVisible(); // finds out which objects are empty
+        this.secret = settings.secret();
     }
 
     /** Adds an object, unless it is large, or its value depends on more than its events. */

@@ -21,8 +21,10 @@ import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.replica.store.InternalSet;
+import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
@@ -42,7 +44,9 @@ public final class RightsRequests implements Upkeep {
     private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
     private static final int FEWEST_ROUNDS = 4;
 
-    private final ReplicaState state;
+    private final LocalIdentity identity;
+    private final ObjectStore objects;
+    private final Received received;
     private final ReplicaLock replicaLock;
     private final Updates updates;
     private final InstantSource time;
@@ -52,12 +56,20 @@ public final class RightsRequests implements Upkeep {
     /* the clock of the set when all requests were last answered */
     private VersionVector readAt = VersionVector.empty();
 
-    public RightsRequests(ReplicaState state, ReplicaLock replicaLock, Updates updates, InstantSource time) {
-        this.state = state;
+    public RightsRequests(
+            LocalIdentity identity,
+            ObjectStore objects,
+            Received received,
+            ReplicaLock replicaLock,
+            Updates updates,
+            InstantSource time) {
+        this.identity = identity;
+        this.objects = objects;
+        this.received = received;
         this.replicaLock = replicaLock;
         this.updates = updates;
         this.time = time;
-        this.open = new InternalSet<>(state.objects(), OBJECT, Request::parse);
+        this.open = new InternalSet<>(objects, OBJECT, Request::parse);
     }
 
     private record Waiter(String counter, BigInteger amount, List<Request> requests, CountDownLatch enough) {}
@@ -118,7 +130,7 @@ public final class RightsRequests implements Upkeep {
         }
         List<ReplicaId> givers = rights.entrySet().stream()
                 .filter(entry ->
-                        entry.getValue().signum() > 0 && !entry.getKey().equals(state.id()))
+                        entry.getValue().signum() > 0 && !entry.getKey().equals(identity.id()))
                 .sorted(Map.Entry.<ReplicaId, BigInteger>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)
@@ -131,7 +143,7 @@ public final class RightsRequests implements Upkeep {
         for (ReplicaId giver : givers) {
             BigInteger part = lacking.min(rights.get(giver));
             if (part.signum() > 0 && !silent.contains(giver)) {
-                requests.add(new Request(giver, state.id(), part.longValueExact(), until, counter));
+                requests.add(new Request(giver, identity.id(), part.longValueExact(), until, counter));
                 lacking = lacking.subtract(part);
             }
         }
@@ -157,7 +169,7 @@ public final class RightsRequests implements Upkeep {
     public void afterMessage() {
         if (!open.clock().equals(readAt)) {
             open.elements().stream()
-                    .filter(request -> request.giver.equals(state.id()))
+                    .filter(request -> request.giver.equals(identity.id()))
                     .forEach(this::answer);
             readAt = open.clock();
         }
@@ -171,7 +183,7 @@ public final class RightsRequests implements Upkeep {
     private void answer(Request request) {
         BigInteger given = own(request.counter).min(BigInteger.valueOf(request.amount));
         boolean isLate = time.millis() - HybridClock.DEFAULT_MAX_SKEW.toMillis() > request.until;
-        if (given.signum() <= 0 || isLate || state.received().retirements().contains(request.taker)) {
+        if (given.signum() <= 0 || isLate || received.isRetired(request.taker)) {
             return;
         }
         counter(request.counter)
@@ -187,8 +199,7 @@ public final class RightsRequests implements Upkeep {
     }
 
     private Optional<ObjectEntry<BoundedCounter, Rights, ValueChange<BigInteger>>> counter(String name) {
-        return state.objects()
-                .find(name)
+        return objects.find(name)
                 .filter(entry -> entry.type().equals(BoundedCounter.type()))
                 .map(entry -> entry.as(BoundedCounter.type()));
     }

@@ -67,7 +67,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     }
 
     /** Returns a copy for a transaction: the spare one if there is one. */
-    public ObjectEntry<T, D, C> borrowCopy(ReplicaState state) {
+    public ObjectEntry<T, D, C> borrowCopy(Codec codec) {
         ObjectEntry<T, D, C> copy = spare == null ? null : spare.take();
         if (copy != null) {
             copy.clock().addAll(clock().snapshot());
@@ -75,8 +75,8 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
             return copy;
         }
         D content = hold(Crdt::state);
-        spare = SpareCopy.forSize(sizeOf(content, state.codec()));
-        return with(content, ObjectContext.copyOf(state, this));
+        spare = SpareCopy.forSize(sizeOf(content, codec));
+        return with(content, copyOfContext());
     }
 
     private int sizeOf(D content, Codec codec) {

@@ -29,11 +29,10 @@ public class ObjectContext implements ReplicaContext {
         this.objectClock = objectClock;
     }
 
-    /** Returns a context that reflects the same events as an object. */
-    static ObjectContext copyOf(ReplicaState state, ObjectEntry<?, ?, ?> entry) {
-        ObjectContext copy =
-                new ObjectContext(state, new MutableCausalContext(entry.clock().snapshot()));
-        copy.raiseFloor(entry.floor());
+    /** Returns a context that reflects the same events. */
+    final ObjectContext copy() {
+        ObjectContext copy = new ObjectContext(state, new MutableCausalContext(objectClock.snapshot()));
+        copy.raiseFloor(floor());
         return copy;
     }
 
@@ -80,7 +79,7 @@ public class ObjectContext implements ReplicaContext {
 
     @Override
     public void admit(Object value) {
-        state.valueChecks.check(value);
+        state.valueChecks().check(value);
     }
 
     @Override

@@ -182,6 +182,15 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Returns an independent copy in another context, whose clock covers its content. */
     public abstract ObjectEntry<T, D, C> copy(ReplicaContext context);
 
+    /** Returns a copy of an object of a replica. It is not part of the replica, but takes event numbers from it. */
+    public final ObjectEntry<T, D, C> copy() {
+        return copy(copyOfContext());
+    }
+
+    final ObjectContext copyOfContext() {
+        return ((ObjectContext) context).copy();
+    }
+
     /** Returns the store, or the state if the type has no dots. */
     public Object content() {
         return hold(Crdt::state);

@@ -47,6 +47,20 @@ public final class Received implements DotCover {
         return retirements;
     }
 
+    /** Adds the entries that a short version leaves out. */
+    public VersionVector complete(VersionVector version) {
+        return retirements.complete(version);
+    }
+
+    /** Removes the entries of a version that follow from the others, for a reader at the second version. */
+    public VersionVector shorten(VersionVector version, VersionVector reader) {
+        return retirements.shorten(version, reader);
+    }
+
+    public boolean isRetired(ReplicaId replica) {
+        return retirements.contains(replica);
+    }
+
     /** Returns the events that are no longer in the change index. A peer whose version does not cover them needs a scan. */
     public VersionVector floor() {
         return floor;

@@ -37,7 +37,7 @@ public final class ReplicaState {
     /* the origins of events that may be reflected on an object but are beyond the version */
     private final Set<ReplicaId> ahead = new HashSet<>();
 
-    public final ValueChecks valueChecks = new ValueChecks();
+    private final ValueChecks valueChecks = new ValueChecks();
 
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
@@ -76,6 +76,10 @@ public final class ReplicaState {
         return counters;
     }
 
+    public ValueChecks valueChecks() {
+        return valueChecks;
+    }
+
     public ReplicaId id() {
         return identity.id();
     }
@@ -110,11 +114,6 @@ public final class ReplicaState {
         return events.isEmpty()
                 || received.covers(events)
                 || received.snapshot().join(entry.clock().snapshot()).covers(events);
-    }
-
-    /** Returns a copy of an object that is not part of this replica, but takes event numbers from it. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> copy(ObjectEntry<T, D, C> entry) {
-        return entry.copy(ObjectContext.copyOf(this, entry));
     }
 
     /** Closes an object to readers, and adds it if it is new. */

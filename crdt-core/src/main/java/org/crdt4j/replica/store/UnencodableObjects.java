@@ -58,13 +58,10 @@ public final class UnencodableObjects {
      * @param reached the version that the peer would have with them
      * @param since the peer's previous version
      * @param missing the objects
-     * @param retirements the retirements, since a version that covers one implies further events
+     * @param received has the retirements, since a version that covers one implies further events
      */
     public static VersionVector without(
-            VersionVector reached,
-            VersionVector since,
-            Iterable<ObjectEntry<?, ?, ?>> missing,
-            Retirements retirements) {
+            VersionVector reached, VersionVector since, Iterable<ObjectEntry<?, ?, ?>> missing, Received received) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         reached.forEach(entries::put);
         for (ObjectEntry<?, ?, ?> entry : missing) {
@@ -77,7 +74,7 @@ public final class UnencodableObjects {
         boolean isConsistent = false;
         while (!isConsistent) {
             isConsistent = true;
-            for (Retirements.Retirement each : retirements.all()) {
+            for (Retirements.Retirement each : received.retirements().all()) {
                 if (entries.getOrDefault(each.by(), 0L) >= each.event()
                         && entries.getOrDefault(each.gone(), 0L) < each.last()) {
                     entries.put(each.by(), since.get(each.by()));

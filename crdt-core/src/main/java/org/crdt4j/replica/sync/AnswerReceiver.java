@@ -10,7 +10,9 @@ import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaCounters;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,9 @@ final class AnswerReceiver {
     /* Rows are joined on arrival; the version grows only when the whole answer has been joined. An answer with a refused row never completes,
      * so its content is requested again. The number of open answers is limited; the oldest is dropped. */
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final Received received;
+    private final ReplicaCounters counters;
     private final Claims claims;
     private final Replies replies;
     private final UnreadableObjects unreadable;
@@ -29,13 +33,17 @@ final class AnswerReceiver {
     private final Map<Message.AnswerId, AnswerProgress> answers = new BoundedMap<>(Synchronizer.MAX_IN_PROGRESS);
 
     AnswerReceiver(
-            ReplicaState state,
+            ReplicaSettings settings,
+            Received received,
+            ReplicaCounters counters,
             Claims claims,
             Replies replies,
             UnreadableObjects unreadable,
             RowJoin joins,
             Arrivals arrivals) {
-        this.state = state;
+        this.settings = settings;
+        this.received = received;
+        this.counters = counters;
         this.claims = claims;
         this.replies = replies;
         this.unreadable = unreadable;
@@ -47,7 +55,7 @@ final class AnswerReceiver {
         claims.check(rows.header());
         claims.check(rows.rows());
         if (isPartOfMore(rows.links())) {
-            state.counters().add(Metric.HOLES);
+            counters.add(Metric.HOLES);
             return Reactions.WAITING;
         }
         AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
@@ -83,7 +91,7 @@ final class AnswerReceiver {
     /* If this replica has lost state since its request, the rows were chosen for a version that it no longer has, and a group may be
      * incomplete. */
     private boolean isPartOfMore(Message.@Nullable AtomicGroups links) {
-        return links != null && !state.version().covers(claims.seenBy(links.since()));
+        return links != null && !received.version().covers(claims.seenBy(links.since()));
     }
 
     Reaction onAdvance(Message.Advance advance, Consumer<Message> store) {
@@ -97,7 +105,7 @@ final class AnswerReceiver {
                 advance.beyond(),
                 advance.isRepeatable()));
         completed(advance.answer(), progress, store);
-        boolean isDone = state.version().covers(claims.seenBy(advance.header()));
+        boolean isDone = received.version().covers(claims.seenBy(advance.header()));
         List<Integer> lost = isDone || !isMadeForThis(advance) ? List.of() : progress.lost();
         Reaction reaction = lost.isEmpty()
                 ? askForStates(advance.answer().sender())
@@ -115,7 +123,7 @@ final class AnswerReceiver {
 
     private void completed(Message.AnswerId answer, AnswerProgress progress, Consumer<Message> store) {
         Message.Advance end = progress.end();
-        if (end != null && state.settings().rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
+        if (end != null && settings.rules().isComplete(progress.size(), end.total()) && isMadeForThis(end)) {
             answers.remove(answer);
             joins.advanceTo(end.header(), store);
         }
@@ -123,7 +131,6 @@ final class AnswerReceiver {
 
     /* false if this replica has lost state since its request */
     private boolean isMadeForThis(Message.Advance end) {
-        return state.version().covers(claims.seenBy(end.since()))
-                && state.received().covers(end.beyond());
+        return received.version().covers(claims.seenBy(end.since())) && received.covers(end.beyond());
     }
 }

@@ -40,7 +40,7 @@ final class Changes extends Answer {
         this.answer = answer;
         this.request = request;
         this.since = request.since();
-        this.header = state.received().retirements().shorten(reached, since);
+        this.header = state.received().shorten(reached, since);
         List<ObjectEntry<?, ?, ?>> changed = state.history().index().since(since).stream()
                 .filter(entry -> !request.isMet(entry))
                 .toList();
@@ -107,14 +107,7 @@ final class Changes extends Answer {
         return missing.isEmpty()
                 ? header
                 : state.received()
-                        .retirements()
-                        .shorten(
-                                UnencodableObjects.without(
-                                        reached,
-                                        since,
-                                        missing,
-                                        state.received().retirements()),
-                                since);
+                        .shorten(UnencodableObjects.without(reached, since, missing, state.received()), since);
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {

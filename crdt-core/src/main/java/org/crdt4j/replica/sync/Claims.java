@@ -8,29 +8,33 @@ import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.compat.ProtocolLevel;
 import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.SyncRules;
 
 /** Reads what a peer claims to have seen, and refuses claims that cannot be true. Guarded by the replica's lock. */
 final class Claims {
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
+    private final Received received;
 
-    Claims(ReplicaState state) {
-        this.state = state;
+    Claims(ReplicaSettings settings, LocalIdentity identity, Received received) {
+        this.settings = settings;
+        this.identity = identity;
+        this.received = received;
     }
 
     /** Returns the complete version that a message means. */
     VersionVector seenBy(VersionVector version) {
-        return state.settings()
-                .rules()
-                .seenBy(ProtocolLevel.without(version), state.received().retirements());
+        return settings.rules().seenBy(ProtocolLevel.without(version), received.retirements());
     }
 
     /** Checks each entry of a version. */
     void check(VersionVector version) {
         version.forEach(this::checkPossible);
-        checkOwn(version.get(state.id()));
+        checkOwn(version.get(identity.id()));
     }
 
     /** Checks the clocks and floors of rows. */
@@ -40,7 +44,7 @@ final class Claims {
 
     /** Refuses an implausible event number. */
     void checkPossible(ReplicaId origin, long event) {
-        if (state.settings().rules().isImpossible(event)) {
+        if (settings.rules().isImpossible(event)) {
             throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
                     + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
         }
@@ -48,9 +52,9 @@ final class Claims {
 
     /** Refuses an event number of this replica that it has not reached. */
     void checkOwn(long event) {
-        if (state.settings().rules().isDuplicate(event, state.identity().lastEvent())) {
-            throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + state.id()
-                    + ", which has made only " + state.identity().lastEvent()
+        if (settings.rules().isDuplicate(event, identity.lastEvent())) {
+            throw new DuplicateReplicaException("a peer knows event " + event + " of replica " + identity.id()
+                    + ", which has made only " + identity.lastEvent()
                     + ": another process acts under this identity, or this replica lost its state. Stop one of"
                     + " them, and open this replica under a new incarnation:"
                     + " Replica.builder(...).id(id.nextIncarnation())");

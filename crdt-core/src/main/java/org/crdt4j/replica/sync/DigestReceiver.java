@@ -28,7 +28,7 @@ final class DigestReceiver {
         this.replies = replies;
         this.unreadable = unreadable;
         this.comparison = comparison;
-        this.refusals = new Refusals(state);
+        this.refusals = new Refusals(state.received(), state.counters());
     }
 
     Reaction onDigest(Message.Digest digest) {

@@ -180,7 +180,7 @@ final class PushReceiver {
         ReplicaId origin = push.origin();
         if (!origin.equals(state.id())
                 && push.last() > state.received().contiguous(origin)
-                && state.received().retirements().contains(origin)) {
+                && state.received().isRetired(origin)) {
             throw new StaleReplicaException(
                     "replica " + origin + " was retired and is back: it takes a new identity when it receives"
                             + " its retirement, and then sends its changes again");

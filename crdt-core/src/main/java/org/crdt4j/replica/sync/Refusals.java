@@ -4,7 +4,8 @@ package org.crdt4j.replica.sync;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.SplitMix;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaCounters;
 
 /** Backs off from requesting content that is refused each time, such as the writes of a replica whose clock is ahead. Guarded by the replica's lock. */
 public final class Refusals {
@@ -14,7 +15,8 @@ public final class Refusals {
     private static final int FEW = 8;
     private static final int LONGEST_WITH_NEWS = 4;
 
-    private final ReplicaState state;
+    private final Received received;
+    private final ReplicaCounters counters;
     private VersionVector asked = VersionVector.empty();
 
     /** The version that was requested when the latest refusal occurred. */
@@ -24,8 +26,9 @@ public final class Refusals {
     private boolean isRefusing;
     private long repetitions;
 
-    Refusals(ReplicaState state) {
-        this.state = state;
+    Refusals(Received received, ReplicaCounters counters) {
+        this.received = received;
+        this.counters = counters;
     }
 
     /**
@@ -34,13 +37,13 @@ public final class Refusals {
      * lacks the same content.
      */
     boolean isWorthAsking(VersionVector theirs) {
-        long refused = state.counters().refusals();
+        long refused = counters.refusals();
         if (refused != refusedBefore) {
             refusedBefore = refused;
             answered = asked;
             isRefusing = true;
         }
-        isRefusing = isRefusing && !state.version().covers(answered);
+        isRefusing = isRefusing && !received.version().covers(answered);
         repetitions = isRefusing ? repetitions + 1 : 0;
         if (!isDue(theirs)) {
             return false;
@@ -62,6 +65,6 @@ public final class Refusals {
     }
 
     private boolean hasMore(VersionVector theirs) {
-        return !state.received().covers(CausalContext.of(theirs).minus(CausalContext.of(answered)));
+        return !received.covers(CausalContext.of(theirs).minus(CausalContext.of(answered)));
     }
 }

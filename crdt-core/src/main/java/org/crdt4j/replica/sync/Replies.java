@@ -235,7 +235,7 @@ public final class Replies {
     }
 
     VersionVector shortened(VersionVector seen) {
-        return state.received().retirements().shorten(seen, seen);
+        return state.received().shorten(seen, seen);
     }
 
     /* a peer of the first release needs an object in one row, as long as that fits into a message */

@@ -232,7 +232,6 @@ public final class RowBatch {
         return state.history().atomic().isEmpty() && !isSummarised
                 ? null
                 : new Message.AtomicGroups(
-                        state.received().retirements().shorten(request.since(), request.since()),
-                        AtomicEvents.spanning(events));
+                        state.received().shorten(request.since(), request.since()), AtomicEvents.spanning(events));
     }
 }

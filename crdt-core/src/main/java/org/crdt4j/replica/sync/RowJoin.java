@@ -163,7 +163,7 @@ public final class RowJoin implements Assemblies.Join {
         FutureTimes.note(state.settings().clock(), entry, decoded.latestTimestamp());
         VersionVector before = entry.clock().vector();
         if (row.content().length > LARGE && entry.canBeCopied()) {
-            state.visibility().close(entry, state.copy(entry));
+            state.visibility().close(entry, entry.copy());
         }
         state.add(entry);
         DotCover senderSaw = state.settings().rules().senderSaw(row.clock(), header.or(row.floor()));

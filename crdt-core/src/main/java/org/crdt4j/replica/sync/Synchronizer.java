@@ -47,12 +47,13 @@ public final class Synchronizer {
         this.replies = replies;
         this.comparison = comparison;
         this.guard = guard;
-        claims = new Claims(state);
+        claims = new Claims(state.settings(), state.identity(), state.received());
         Scans open = new Scans();
         RowJoin joins = new RowJoin(state, open, unreadable);
         pushes = new PushReceiver(state, unreadable, claims, open, guard);
         digests = new DigestReceiver(state, claims, replies, unreadable, comparison);
-        answers = new AnswerReceiver(state, claims, replies, unreadable, joins, arrivals);
+        answers = new AnswerReceiver(
+                state.settings(), state.received(), state.counters(), claims, replies, unreadable, joins, arrivals);
         scans = new ScanReceiver(state, replies, joins, open, arrivals);
         pieces = new PieceReceiver(state, assemblies, joins);
     }

@@ -12,8 +12,9 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.store.DotlessEntry;
+import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ReplicaSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of a transaction so far. Guarded by the replica's lock. */
@@ -22,15 +23,17 @@ public final class Draft {
     /* All changes are made to copies. The deltas are joined into the objects only on success, so no rollback is needed. The updating thread holds
      * the lock throughout. */
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
     private final ObjectLookup entries;
     private final Map<String, Change<?, ?, ?>> changes = new LinkedHashMap<>();
     private boolean mutating;
     private boolean over;
     private boolean hasNewTypes;
 
-    Draft(ReplicaState state, ObjectLookup entries) {
-        this.state = state;
+    Draft(ReplicaSettings settings, LocalIdentity identity, ObjectLookup entries) {
+        this.settings = settings;
+        this.identity = identity;
         this.entries = entries;
     }
 
@@ -165,7 +168,7 @@ public final class Draft {
         }
         ObjectEntry<T, D, C> entry = entries.entry(object, type);
         ObjectEntry<T, D, C> copy =
-                entry instanceof DotlessEntry<T, D, C> dotless ? dotless.borrowCopy(state) : state.copy(entry);
+                entry instanceof DotlessEntry<T, D, C> dotless ? dotless.borrowCopy(settings.codec()) : entry.copy();
         Change<T, D, C> change = new Change<>(entry, copy);
         changes.put(object, change);
         return change;
@@ -179,11 +182,11 @@ public final class Draft {
                     "other objects are read-only inside read(...) and update(...): make the calls one after the other");
         }
         mutating = true;
-        state.identity().setUpdating(true);
+        identity.setUpdating(true);
         try {
             mutation.run();
         } finally {
-            state.identity().setUpdating(false);
+            identity.setUpdating(false);
             mutating = false;
         }
     }
@@ -208,13 +211,13 @@ public final class Draft {
     private <R> R reading(Supplier<R> query) {
         checkGoingOn();
         boolean within = mutating;
-        boolean updating = state.identity().isUpdating();
+        boolean updating = identity.isUpdating();
         mutating = true;
-        state.identity().setUpdating(false);
+        identity.setUpdating(false);
         try {
             return query.get();
         } finally {
-            state.identity().setUpdating(updating);
+            identity.setUpdating(updating);
             mutating = within;
         }
     }

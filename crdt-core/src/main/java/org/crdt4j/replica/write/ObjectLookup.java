@@ -5,28 +5,42 @@ import java.util.function.Consumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.store.ReplicaSettings;
+import org.crdt4j.replica.store.ValueChecks;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 
 /** Finds the object that the application means by a name and a type, for a handle or a transaction. Guarded by the replica's lock. */
 public final class ObjectLookup {
 
-    private final ReplicaState state;
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
+    private final ObjectStore objects;
+    private final ValueChecks valueChecks;
     private final UnreadableObjects unreadable;
 
-    public ObjectLookup(ReplicaState state, UnreadableObjects unreadable) {
-        this.state = state;
+    public ObjectLookup(
+            ReplicaSettings settings,
+            LocalIdentity identity,
+            ObjectStore objects,
+            ValueChecks valueChecks,
+            UnreadableObjects unreadable) {
+        this.settings = settings;
+        this.identity = identity;
+        this.objects = objects;
+        this.valueChecks = valueChecks;
         this.unreadable = unreadable;
     }
 
     /** Returns an object. One that does not exist yet is prepared, and added with its first event. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
             String object, CrdtType<T, D, C> type) {
-        ObjectEntry<?, ?, ?> present = state.objects().get(object);
+        ObjectEntry<?, ?, ?> present = objects.get(object);
         if (present == null) {
-            ObjectEntry<T, D, C> entry = state.objects().prepare(object, type);
-            state.objects().observe(entry);
+            ObjectEntry<T, D, C> entry = objects.prepare(object, type);
+            objects.observe(entry);
             return entry;
         }
         return unreadable.read(present).as(type);
@@ -44,16 +58,16 @@ public final class ObjectLookup {
 
     /** Returns the checks for the values of an object. Needs no lock. */
     public Admission admission(String object) {
-        return new Admission(state.codec().plain(), state.settings().clock(), state.id(), object);
+        return new Admission(settings.codec().plain(), settings.clock(), identity.id(), object);
     }
 
     /** Returns mutators of the application whose values are checked before they are put into an object. */
     public <T> Consumer<T> checking(Admission admission, Consumer<? super T> mutators) {
-        return crdt -> state.valueChecks.during(admission, () -> mutators.accept(crdt));
+        return crdt -> valueChecks.during(admission, () -> mutators.accept(crdt));
     }
 
     /** Begins a transaction. */
     public Draft begin() {
-        return new Draft(state, this);
+        return new Draft(settings, identity, this);
     }
 }

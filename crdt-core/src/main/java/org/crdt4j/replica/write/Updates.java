@@ -57,7 +57,7 @@ public final class Updates {
         this.journal = journal;
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
-        large = new LargeUpdates(state);
+        large = new LargeUpdates(state.settings(), state.identity(), state.received());
         digest = () -> replies.digest(false);
     }
 
