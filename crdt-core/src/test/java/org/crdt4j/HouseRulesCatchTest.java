@@ -56,6 +56,28 @@ final class HouseRulesCatchTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"org.crdt4j.replica", "org.crdt4j.replica.sync", "org.crdt4j.replica.listen"})
+    void concernThatUsesTheWiringOrNoLowerConcern_isCaught(String other) {
+        assertCaught(
+                HouseRulesTest.concernsPointDown,
+                "package " + other + "; public class Other {}",
+                "package org.crdt4j.replica.large; class Curious { " + other + ".Other other; }");
+    }
+
+    @Test
+    void concernWithoutARank_isCaught() {
+        assertCaught(HouseRulesTest.concernsPointDown, "package org.crdt4j.replica.misc; class Lost {}");
+    }
+
+    @Test
+    void sharedTypeThatNamesAConcern_isCaught() {
+        assertCaught(
+                HouseRulesTest.sharedTypesNameOnlyEachOther,
+                "package org.crdt4j.replica.store; public class Entry {}",
+                "package org.crdt4j.replica; record Refusal(org.crdt4j.replica.store.Entry entry) {}");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"org.crdt4j", "org.crdt4j.misc"})
     void packageWithoutAFloor_isCaught(String name) {
         assertCaught(HouseRulesTest.everyClassHasItsFloor, "package " + name + "; class Lost {}");

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -16,6 +18,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.lang.reflect.Modifier;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.house.Impurity;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,6 +47,45 @@ final class HouseRulesTest {
             Map.entry("document", 4),
             Map.entry("replica", 5));
 
+    private static final String REPLICA = ROOT + ".replica";
+
+    /** The packages below {@code replica}, by rank. Each may use those of a lower rank; only {@code replica} itself uses the highest. */
+    private static final Map<String, Integer> CONCERNS = Map.ofEntries(
+            Map.entry("message", 0),
+            Map.entry("upkeep", 0),
+            Map.entry("compat", 1),
+            Map.entry("store", 2),
+            Map.entry("large", 3),
+            Map.entry("listen", 3),
+            Map.entry("unreadable", 4),
+            Map.entry("inspect", 5),
+            Map.entry("sync", 5),
+            Map.entry("journal", 6),
+            Map.entry("write", 7),
+            Map.entry("exchange", 8),
+            Map.entry("compaction", 9),
+            Map.entry("identity", 9),
+            Map.entry("repair", 9),
+            Map.entry("rights", 9));
+
+    /**
+     * The one exception to "no cycles": {@code replica} wires its concerns, and they may name these interfaces and records of its API, with their
+     * nested types. The last two are the defaults of {@code Storage}. None of them names anything else of a replica.
+     */
+    private static final Set<String> SHARED = Set.of(
+            "CatchUp",
+            "Divergence",
+            "Explanation",
+            "LocalEvent",
+            "ObjectChange",
+            "Reaction",
+            "Refusal",
+            "SnapshotWriter",
+            "Storage",
+            "Subscription",
+            "CollectedSnapshot",
+            "NoStorage");
+
     @ArchTest
     static final ArchRule everyClassHasItsFloor = classes()
             .should(new ArchCondition<>("live in a package that has a floor, never in the root package") {
@@ -70,8 +112,41 @@ final class HouseRulesTest {
             });
 
     @ArchTest
-    static final ArchRule noPackageCycles =
-            slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
+    static final ArchRule noPackageCycles = slices().matching(ROOT + ".(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(
+                    resideInAPackage(REPLICA + ".*.."),
+                    DescribedPredicate.describe("shared", HouseRulesTest::isShared));
+
+    @ArchTest
+    static final ArchRule concernsPointDown = classes()
+            .that()
+            .resideInAPackage(REPLICA + ".*..")
+            .should(new ArchCondition<>("have a rank, and depend only on lower concerns and on shared types") {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                    String own = concernOf(type);
+                    events.add(new SimpleConditionEvent(
+                            type, CONCERNS.containsKey(own), type.getFullName() + " has no rank"));
+                    for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                        JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                        boolean allowed = !partOf(target).equals("replica")
+                                || isShared(target)
+                                || concernOf(target).equals(own)
+                                || CONCERNS.getOrDefault(concernOf(target), Integer.MAX_VALUE)
+                                        < CONCERNS.getOrDefault(own, 0);
+                        events.add(new SimpleConditionEvent(dependency, allowed, dependency.getDescription()));
+                    }
+                }
+            });
+
+    @ArchTest
+    static final ArchRule sharedTypesNameOnlyEachOther = noClasses()
+            .that(DescribedPredicate.describe("are shared", HouseRulesTest::isShared))
+            .should()
+            .dependOnClassesThat(DescribedPredicate.describe(
+                    "are any other part of a replica", type -> partOf(type).equals("replica") && !isShared(type)));
 
     @ArchTest
     static final ArchRule onlyCodecKryoKnowsKryo = noClasses()
@@ -197,5 +272,19 @@ final class HouseRulesTest {
         }
         String below = name.substring(ROOT.length() + 1);
         return below.contains(".") ? below.substring(0, below.indexOf('.')) : below;
+    }
+
+    private static boolean isShared(JavaClass type) {
+        String name = type.getBaseComponentType().getName();
+        return name.startsWith(REPLICA + ".")
+                && SHARED.contains(name.substring(REPLICA.length() + 1).replaceFirst("\\$.*", ""));
+    }
+
+    /** Returns the first package below {@code replica}; empty for any other class. */
+    private static String concernOf(JavaClass type) {
+        String name = type.getPackageName();
+        return name.startsWith(REPLICA + ".")
+                ? name.substring(REPLICA.length() + 1).replaceFirst("\\..*", "")
+                : "";
     }
 }

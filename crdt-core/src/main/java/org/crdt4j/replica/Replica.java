@@ -103,29 +103,22 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Succession succession;
     private final ListenerCalls listenerCalls;
 
-    /* each part uses only those that are created before it */
+    /* Wires the packages below this one; docs/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
     Replica(ReplicaBuilder builder) {
         name = builder.name;
         InstantSource time = builder.time;
 
         /* the state, and what guards, stores and reports it */
-        Storage storage = builder.storage;
-        ReplicaId id = Recovery.identity(storage, builder.codec, builder.id, builder.identities);
+        ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
         ReplicaSettings settings = builder.settings();
         state = new ReplicaState(id, settings);
         unconfirmed = new UnconfirmedEvents(state);
         Assemblies assemblies = new Assemblies(settings.batchLimits(), settings.secret());
-        journal = new Journal(storage, state, assemblies);
+        journal = new Journal(builder.storage, state, assemblies);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
         waiters = new Waiters(state.received(), replicaLock);
-        listeners = new Listeners(
-                state.objects(),
-                state.received(),
-                state.visibility(),
-                new Backlog(settings, state.identity()),
-                lock,
-                replicaLock.calls);
+        listeners = newListeners();
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         unreadable = new UnreadableObjects(name, state, types);
@@ -168,6 +161,15 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
+        restore(builder.storage, assemblies);
+    }
+
+    private Listeners newListeners() {
+        Backlog backlog = new Backlog(state.settings(), state.identity());
+        return new Listeners(state.objects(), state.received(), state.visibility(), backlog, lock, replicaLock.calls);
+    }
+
+    private void restore(Storage storage, Assemblies assemblies) {
         ReplicaId before = new Recovery(state, synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);

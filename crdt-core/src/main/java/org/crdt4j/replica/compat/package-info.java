@@ -1,4 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
+/**
+ * What exists only for older nodes and older files. Each class says which release needs it.
+ *
+ * <p>Entry points:
+ *
+ * <ul>
+ *   <li>{@code ProtocolLevel} says which messages a peer can read in addition to those of 0.1.0. It travels as an entry of a version.
+ *   <li>{@code EventsAhead} marks the waiting events of a pull in a way that 0.1.0 ignores.
+ * </ul>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A peer closes the link at a kind of message that it does not know, so it only gets what it has announced.
+ *   <li>What is added to a message here is removed again when the message is read. It never reaches a version, a clock or an
+ *       application.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.compat;
 

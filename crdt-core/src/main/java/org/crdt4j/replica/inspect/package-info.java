@@ -1,4 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
+/**
+ * Looks at the state of a replica, for debugging and for tests.
+ *
+ * <p>Entry points:
+ *
+ * <ul>
+ *   <li>{@code Explanations} describes one object: its value, its size, whose events it reflects, and what it waits for. The result is
+ *       an {@code Explanation}, for {@code Replica.explain} and for the alarm about a divergence.
+ *   <li>{@code Invariants} checks what one replica can check of its own state. The simulations call it.
+ * </ul>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Nothing here changes an object or the version.
+ *   <li>An object that cannot be read or encoded is described too, with the reason.
+ *   <li>The caller holds the replica's lock. The work is proportional to the objects, so no update and no ordinary message does it.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.inspect;
 

@@ -1,5 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Records, checkpoints and recovery: how a replica is stored and restored. */
+/**
+ * Stores a replica in a {@code Storage}, and restores it: records, checkpoints and recovery.
+ *
+ * <p>Entry points:
+ *
+ * <ul>
+ *   <li>{@code Journal.append} stores a record, which is a message of the protocol, and {@code force} makes it durable. As upkeep,
+ *       {@code Journal} writes a portion of a snapshot when the records have outgrown the last one.
+ *   <li>{@code Checkpoint} creates a snapshot while the replica keeps running, and describes its parts.
+ *   <li>{@code Recovery} chooses the identity, reads the snapshot, and replays the records through the protocol.
+ * </ul>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>An event is durable before a peer, a sink or a listener learns of it.
+ *   <li>An identity is stored before an event uses it.
+ *   <li>Until a snapshot is complete, the previous one and all records remain valid.
+ *   <li>After a failure of the storage the replica stops: its memory has changes that a restart would lose.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.journal;
 

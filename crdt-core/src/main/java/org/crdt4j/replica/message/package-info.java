@@ -1,5 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The messages of the protocol and their format. */
+/**
+ * The messages between replicas, and their format. The journal stores the same messages.
+ *
+ * <p>Begin with {@code Message}, which has a record for each kind. {@code MessageFormat} writes and reads them, as docs/wire-format.md
+ * describes. {@code BatchLimits} says how much goes into one message. {@code Fingerprint}, {@code DotSummary} and {@code AtomicEvents}
+ * are parts of messages that have logic of their own.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Messages are immutable and know nothing of a replica's state.
+ *   <li>Each message can be lost, duplicated, delayed or reordered.
+ *   <li>Decoding checks the form of a message. The content of a row stays bytes until the type of its object decodes it.
+ *   <li>A released form never changes, since storages contain it. A new form gets a new code.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.message;
 

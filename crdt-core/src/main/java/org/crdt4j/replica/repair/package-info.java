@@ -1,4 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
+/**
+ * Repairs what only a fault can cause: different content at the same version, and writes from a clock that was ahead. Replicas without
+ * such faults converge without this package.
+ *
+ * <p>Entry points:
+ *
+ * <ul>
+ *   <li>{@code Reconciliation} is the {@code Comparison} of the protocol. It compares all objects with those of a diverged peer,
+ *       raises the alarm, and gives new events to content that only one side has.
+ *   <li>{@code Audit} finds the differences that digests miss, by a {@code ValueHash} of one range of names at a time.
+ *   <li>{@code ClockCorrection} is upkeep. When the wall clock is set back, it gives the present time to the writes that peers would
+ *       refuse.
+ * </ul>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>A repair is made of ordinary new events. Old events never change, since peers may have them.
+ *   <li>Of two diverged replicas only one makes the events, or a counter would count twice.
+ *   <li>Only {@code Replica} names this package.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.repair;
 

@@ -1,5 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The objects of a replica: their state, the events reflected on them, and their visibility to readers. */
+/**
+ * The objects of a replica, the events that are reflected on them, and their visibility to readers.
+ *
+ * <p>{@code ReplicaState} holds the parts. It makes the changes that span several of them, and states their invariants I1 to I4. A
+ * class that needs only a few parts is given those:
+ *
+ * <ul>
+ *   <li>{@code ObjectStore} has an {@code ObjectEntry} for each name: the live object and its clock. A {@code DottedEntry} has a
+ *       causal type, a {@code DotlessEntry} any other.
+ *   <li>{@code Received} has the numbers of all applied events, and so the version; the floor, which covers the events of dropped
+ *       objects; and the {@code Retirements}, by which a version is shortened.
+ *   <li>{@code LocalIdentity} numbers the events of this replica.
+ *   <li>{@code EventHistory} has the {@code ChangeIndex}, and the pushes that are kept in memory.
+ *   <li>{@code Visibility} closes objects to readers while they change.
+ *   <li>{@code ReplicaSettings} and {@code ReplicaCounters} have the codec, clock and limits, and the statistics.
+ * </ul>
+ *
+ * <p>{@code InternalSet} keeps data of the library in a replicated object. {@code FutureTimes} decides which timestamps of peers are
+ * accepted. {@code SyncRules} has the decisions of the protocol, which tests replace by wrong ones.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The version covers an event only if it is reflected on every object.
+ *   <li>An object is closed before it changes, {@code ReplicaState.changed} is called afterwards, and all objects of a change are
+ *       published together.
+ *   <li>The replica's lock guards everything, except for looking up and reading a single object.
+ *   <li>Nothing here sends, stores, or calls a listener.
+ * </ul>
+ */
 @NullMarked
 package org.crdt4j.replica.store;
 
