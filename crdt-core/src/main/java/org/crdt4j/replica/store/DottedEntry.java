@@ -194,10 +194,9 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return DotLimit.isExceeded(batchLimits().wholeDots(), store::forEachDot);
     }
 
-    /* the visible dots come first, since they need no snapshot */
     @Override
     public boolean isRowCostly(int dots) {
-        return DotLimit.isExceeded(dots, this::forEachVisibleDot) || DotLimit.isExceeded(dots, this::forEachDot);
+        return DotLimit.isExceeded(dots, this::forEachDot);
     }
 
     @Override
