@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.crdt4j.error.CorruptDataException;
 
-/** The names of the files of a storage. Of each generation there is a snapshot and a journal; only the latest counts. */
+/** Names the files of a storage. Each generation has a snapshot and a journal; only the latest generation is read. */
 final class Directory {
 
     private static final Pattern NAME = Pattern.compile("(snapshot|journal)-([0-9]{19})");
-    private static final String UNNAMED = "snapshot-unfinished";
+    private static final String TEMPORARY = "snapshot-unfinished";
 
-    /* a look at a file takes as long as an update that does not wait for the disk */
-    private static final int UPDATES_PER_LOOK = 100;
+    /* Checking a file costs as much as an update that is not forced. */
+    private static final int UPDATES_PER_CHECK = 100;
 
     private final Path path;
     private final AtomicLong updates = new AtomicLong();
@@ -29,17 +29,17 @@ final class Directory {
         this.path = path;
     }
 
-    /** Makes a directory and those above it, so that none of them goes with the power. */
+    /** Creates a directory and its parents, so that they survive a power failure. */
     static void create(Disk disk, Path path) throws IOException {
         List<Path> missing = new ArrayList<>();
         for (Path each = path.toAbsolutePath(); each != null && !Files.exists(each); each = each.getParent()) {
             missing.add(each);
         }
         Files.createDirectories(path);
-        for (Path made : missing) {
-            Path parent = made.getParent();
+        for (Path created : missing) {
+            Path parent = created.getParent();
             if (parent != null) {
-                disk.forceNames(parent);
+                disk.forceDirectory(parent);
             }
         }
     }
@@ -56,13 +56,13 @@ final class Directory {
         return path.resolve(String.format(Locale.ROOT, "journal-%019d", generation));
     }
 
-    /** A snapshot that is being written. */
-    Path unnamedSnapshot() {
-        return path.resolve(UNNAMED);
+    /** The snapshot that is being written; a rename commits it. */
+    Path temporarySnapshot() {
+        return path.resolve(TEMPORARY);
     }
 
     /**
-     * The generation that counts, 0 if the storage is new. Deletes nothing.
+     * Returns the current generation, or 0 if the storage is new. Deletes nothing.
      *
      * @throws CorruptDataException if a file is missing
      */
@@ -72,11 +72,11 @@ final class Directory {
         if (journal < snapshot) {
             throw missing(journal(snapshot));
         }
-        /* The next journal stands ready before its snapshot gets its name. Until then it gets nothing, or the same records as the one before, which is
-         * deleted only afterwards. */
-        boolean isReady = journal == snapshot + 1
+        /* The next journal is created before its snapshot is committed. Until then it is empty, or gets the same records as the
+         * previous journal, which is deleted only after the commit. */
+        boolean isPrepared = journal == snapshot + 1
                 && ((snapshot > 0 && Files.exists(journal(snapshot))) || JournalScan.isUnused(disk, journal(journal)));
-        if (journal > snapshot && !isReady) {
+        if (journal > snapshot && !isPrepared) {
             throw missing(snapshot(journal));
         }
         if (state.generation() > snapshot) {
@@ -87,7 +87,7 @@ final class Directory {
 
     /** Refuses an update if the snapshot was deleted, without which the journal is useless; checks only periodically if updates are not forced. */
     void checkSnapshot(long generation, Durability durability) throws IOException {
-        boolean isDue = durability == Durability.POWER_LOSS || updates.incrementAndGet() % UPDATES_PER_LOOK == 0;
+        boolean isDue = durability == Durability.POWER_LOSS || updates.incrementAndGet() % UPDATES_PER_CHECK == 0;
         if (isDue && Files.notExists(snapshot(generation))) {
             throw Failures.deleted(snapshot(generation));
         }
@@ -113,19 +113,19 @@ final class Directory {
         return latest;
     }
 
-    /** Deletes a generation that does not count any more. */
+    /** Deletes an obsolete generation. */
     void delete(long generation) throws IOException {
         Files.deleteIfExists(snapshot(generation));
         Files.deleteIfExists(journal(generation));
     }
 
-    /** Deletes what another generation left, or was being made for the next. */
+    /** Deletes the files of all other generations, and an unfinished snapshot. */
     void deleteOthers(long generation) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (Path file : files) {
                 String text = file.getFileName().toString();
                 Matcher name = NAME.matcher(text);
-                if (text.equals(UNNAMED) || (name.matches() && Long.parseLong(name.group(2)) != generation)) {
+                if (text.equals(TEMPORARY) || (name.matches() && Long.parseLong(name.group(2)) != generation)) {
                     Files.delete(file);
                 }
             }

@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Says that a directory is in use. The system releases it with the process, however that ends. */
+/** An exclusive lock on a directory. The operating system releases it when the process ends. */
 final class DirectoryLock implements Closeable {
 
-    /* A POSIX system releases a lock as soon as its process closes any channel to the file, even one that only read it, as a copy of the
-     * directory does. So within a process a set of directories decides, and no second channel is opened. Against other processes the file says who
-     * holds the lock: as long as that process lives, the directory is in use, locked or not. */
+    /* POSIX releases a lock when its process closes any channel to the file, even one that only read it, as a backup does. So
+     * within a process a map of directories decides, and no second channel is opened. For other processes the file names its
+     * holder: while that process lives, the directory is in use, locked or not. */
 
     static final String NAME = "lock";
 
     private static final Map<Object, Holder> IN_USE = new ConcurrentHashMap<>();
 
-    /* A class, not a record: each use of a directory is another holder. */
+    /* Not a record, since holders are compared by identity. */
     private static final class Holder {
 
         private final Path directory;
@@ -42,8 +42,8 @@ final class DirectoryLock implements Closeable {
             this.directory = directory;
         }
 
-        /* A directory that was deleted while it was in use may leave its key to a new one. That has no lock file, or as a copy another one. */
-        boolean hasLost(Object key, Path newer) throws IOException {
+        /* A new directory may reuse the key of one that was deleted while in use. It then has no lock file, or a different one. */
+        boolean isStale(Object key, Path newer) throws IOException {
             Path theirs = newer.resolve(NAME);
             LockFile own = file;
             boolean isOtherFile =
@@ -55,10 +55,10 @@ final class DirectoryLock implements Closeable {
     /* While the channel is open, no other file gets the key, even if this one is deleted. */
     private record LockFile(Object key, FileChannel channel) {}
 
-    /* The system derives the start of a process from a clock that may be adjusted. */
+    /* The start time of a process is derived from a clock that may be adjusted. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-    /* The text always has this length, so that the file need not be cut, which makes some systems write to the disk at once. */
+    /* The text has a fixed length, since truncating a file makes some systems flush it. */
     private static final int TEXT_BYTES = 128;
 
     private final Object key;
@@ -75,7 +75,7 @@ final class DirectoryLock implements Closeable {
         Object key = keyOf(directory);
         Holder holder = new Holder(directory.toAbsolutePath());
         Holder present = IN_USE.putIfAbsent(key, holder);
-        if (present != null && !(present.hasLost(key, directory) && IN_USE.replace(key, present, holder))) {
+        if (present != null && !(present.isStale(key, directory) && IN_USE.replace(key, present, holder))) {
             throw inUse(directory, "by this process");
         }
         boolean locked = false;
@@ -128,13 +128,13 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    /* also the same if the directory is reached by another path */
+    /* Does not depend on the path by which the file is reached. */
     private static Object keyOf(Path path) throws IOException {
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return key == null ? path.toRealPath() : key;
     }
 
-    /* the process, when it was started, and the file: a copy of the file says nothing */
+    /* Process id, start time and file key. The key makes a copy of the file invalid. */
     private static String holderText(ProcessHandle process, Path file) throws IOException {
         long started = process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         return process.pid() + " " + started + " " + keyOf(file);

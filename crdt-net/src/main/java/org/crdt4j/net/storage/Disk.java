@@ -11,16 +11,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** What the storage does to a disk, so that tests can let each single step fail. */
+/** The file operations of the storage. Tests replace them to inject a failure at each step. */
 interface Disk {
 
-    /** The disk that there is. */
+    /** The real file system. */
     Disk SYSTEM = new Disk() {};
 
     /** An open file. */
-    interface Opened extends Closeable {
+    interface OpenFile extends Closeable {
 
-        /** Writes all that remains. */
+        /** Writes all remaining bytes of the buffer. */
         void write(ByteBuffer bytes, long at) throws IOException;
 
         /** Reads until the buffer is full, or the file ends. */
@@ -30,56 +30,56 @@ interface Disk {
 
         void truncate(long size) throws IOException;
 
-        /** Returns when everything that was written would survive the loss of power. */
+        /** Flushes all writes to the device (fsync). */
         void force() throws IOException;
 
-        /** Refuses if the file has lost its name: then nothing in it will be found again. */
-        default void checkName() throws IOException {}
+        /** Throws if the file was deleted or replaced, since its contents would be lost. */
+        default void checkExists() throws IOException {}
     }
 
-    /** Opens a file for reading and writing, and makes it if it is not there. */
-    default Opened open(Path file) throws IOException {
+    /** Opens a file for reading and writing; creates it if it does not exist. */
+    default OpenFile open(Path file) throws IOException {
         return new SystemFile(file);
     }
 
-    /** Where a journal lies, see {@link Place}. */
-    default long place(Path journal) throws IOException {
-        return Place.of(journal);
+    /** Returns the {@link DirectoryFingerprint} of a file. */
+    default long fingerprint(Path journal) throws IOException {
+        return DirectoryFingerprint.of(journal);
     }
 
-    /** The same together with the time of its snapshot. */
-    default long place(Path journal, Path snapshot) throws IOException {
-        return Place.with(place(journal), snapshot);
+    /** Returns the fingerprint of a journal, combined with the modification time of its snapshot. */
+    default long fingerprint(Path journal, Path snapshot) throws IOException {
+        return DirectoryFingerprint.withSnapshotTime(fingerprint(journal), snapshot);
     }
 
-    /** What tells a file from all others that have had its name, see {@link Place}. */
-    default long birth(Path file) throws IOException {
-        return Place.withBirth(place(file), file);
+    /** Returns a number that distinguishes a new file from all earlier files of the same name. */
+    default long creationFingerprint(Path file) throws IOException {
+        return DirectoryFingerprint.withCreationTime(fingerprint(file), file);
     }
 
-    /** Which start of the machine this is, see {@link Place}. */
+    /** Returns a hash of the boot id. */
     default long boot() {
-        return Place.BOOT;
+        return DirectoryFingerprint.BOOT;
     }
 
-    /** Which machine this is, see {@link Machine}. */
+    /** Returns the {@link MachineFingerprint}. */
     default long machine() {
-        return Machine.THIS;
+        return MachineFingerprint.LOCAL;
     }
 
-    /** Puts a file in the place of another, or leaves both as they are. */
+    /** Atomically replaces one file by another. */
     default void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Makes the names in a directory survive the loss of power. */
-    default void forceNames(Path directory) throws IOException {
-        if (File.separatorChar == '\\') { // Windows opens no directory, and keeps its names by itself
+    /** Flushes the entries of a directory to the device. */
+    default void forceDirectory(Path directory) throws IOException {
+        if (File.separatorChar == '\\') { // Windows cannot open a directory, and persists entries itself
             return;
         }
         Interrupts.defer(() -> {
-            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
                 return true;
             }
         });

@@ -8,48 +8,45 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The storage's own thread. It does what may take long and what no other thread has to wait for: it brings snapshots to the disk. There is none while there is
- * nothing to do.
- */
+/** The background thread that writes snapshots, so that writers do not wait for them. It stops when it is idle. */
 final class DiskThread {
 
     private static final long IDLE_SECONDS = 1;
 
-    /** What it does, until nothing is left. */
+    /** The task; runs until no work is left. */
     interface Work {
         void run() throws IOException;
     }
 
     private final Work work;
     private final ThreadPoolExecutor thread;
-    private final AtomicBoolean isDue = new AtomicBoolean();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
     private volatile @Nullable IOException failure;
 
     DiskThread(Work work) {
         this.work = work;
         thread = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread made = new Thread(task, "crdt4j-storage");
-            made.setDaemon(true);
-            return made;
+            Thread created = new Thread(task, "crdt4j-storage");
+            created.setDaemon(true);
+            return created;
         });
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** There is something to do. */
+    /** Schedules the task, unless it is already scheduled. */
     void wake() {
-        if (isDue.compareAndSet(false, true)) {
+        if (isScheduled.compareAndSet(false, true)) {
             thread.execute(this::run);
         }
     }
 
-    /** Runs other work, which throws nothing. */
+    /** Runs another task, which must not throw. */
     void execute(Runnable other) {
         thread.execute(other);
     }
 
     private void run() {
-        isDue.set(false);
+        isScheduled.set(false);
         try {
             if (failure == null) {
                 work.run();
@@ -61,7 +58,7 @@ final class DiskThread {
         }
     }
 
-    /** Throws what the thread has met, for a thread that can tell the application. */
+    /** Rethrows a failure of the task in a thread that can report it to the application. */
     void check() throws IOException {
         IOException thrown = failure;
         if (thrown != null) {

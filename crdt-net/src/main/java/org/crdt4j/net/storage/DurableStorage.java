@@ -49,16 +49,15 @@ public final class DurableStorage implements Storage {
 
     private volatile @Nullable JournalFile journal;
 
-    /* a snapshot that is complete, but not on the disk yet */
+    /* a snapshot that is complete, but not yet on disk */
     private volatile @Nullable NextGeneration next;
 
-    /* one that is being made */
+    /* a snapshot that is being written */
     private volatile @Nullable SnapshotFile unfinished;
 
-    /* for snapshots, so that no writer waits for them */
     private final DiskThread diskThread = new DiskThread(this::workOnSnapshot);
 
-    /* held for a moment, to append and to begin a generation */
+    /* held briefly, to append and to switch generations */
     private final ReentrantLock appending = new ReentrantLock();
 
     private volatile long generation;
@@ -134,7 +133,7 @@ public final class DurableStorage implements Storage {
         try {
             DurableStorage storage = new DurableStorage(new Directory(directory), durability, disk, lock);
             opened = true;
-            Findings.log(directory, storage.isCopy(), storage.mayBeEarlier());
+            IdentityWarnings.log(directory, storage.isCopy(), storage.mayBeEarlier());
             return storage;
         } finally {
             if (!opened) {
@@ -281,7 +280,7 @@ public final class DurableStorage implements Storage {
         }
     }
 
-    /* From here on the last end does not count any more. What another generation left was kept until now, when all has been read. */
+    /* Invalidates the record of the last shutdown. Old generations are deleted only now, after everything has been read. */
     private void beginWriting() throws IOException {
         StateFile.open(durability, generation).write(disk, directory.path());
         writing = true;
@@ -290,27 +289,27 @@ public final class DurableStorage implements Storage {
 
     @Override
     public void force() {
-        NextGeneration following = next; // before the journal: it becomes that one
+        NextGeneration following = next; // read first: its journal may become the current one
         JournalFile current = journal;
         if (current == null) {
             return;
         }
         try {
-            current.keep(durability);
+            current.persist(durability);
             directory.checkSnapshot(generation, durability);
         } catch (IOException failure) {
             if (current == journal) {
                 throw failed(failure);
             }
-            /* it was replaced by a snapshot meanwhile, and everything in it is kept there */
+            /* A snapshot has replaced the journal meanwhile, and contains all its records. */
         }
         try {
             if (following != null) {
-                following.keep(durability);
+                following.persist(durability);
             }
-            SnapshotFile making = unfinished;
-            if (making != null && making.isTooFast()) {
-                making.writeSome();
+            SnapshotFile inProgress = unfinished;
+            if (inProgress != null && inProgress.needsBackpressure()) {
+                inProgress.writePending();
             }
             diskThread.check();
         } catch (IOException failure) {
@@ -319,11 +318,11 @@ public final class DurableStorage implements Storage {
     }
 
     private void workOnSnapshot() throws IOException {
-        SnapshotFile making = unfinished;
-        if (making != null) {
-            making.writeSome();
+        SnapshotFile inProgress = unfinished;
+        if (inProgress != null) {
+            inProgress.writePending();
         }
-        settle();
+        commitNextGeneration();
     }
 
     private UncheckedIOException failed(IOException failure) {
@@ -348,22 +347,22 @@ public final class DurableStorage implements Storage {
             throw new IllegalStateException("the storage in " + directory + " is closed");
         }
         try {
-            settle();
-            SnapshotFile file = SnapshotFile.create(disk, directory.unnamedSnapshot());
+            commitNextGeneration();
+            SnapshotFile file = SnapshotFile.create(disk, directory.temporarySnapshot());
             unfinished = file;
-            return new Unnamed(file);
+            return new TemporarySnapshot(file);
         } catch (IOException failure) {
             throw failed(failure);
         }
     }
 
-    /** A snapshot that has no name yet: it is deleted when the directory is opened. */
-    private final class Unnamed implements SnapshotWriter {
+    /** Writes a snapshot to a temporary file, which a later opening deletes unless it was committed. */
+    private final class TemporarySnapshot implements SnapshotWriter {
 
         private final SnapshotFile file;
         private boolean complete;
 
-        Unnamed(SnapshotFile file) {
+        TemporarySnapshot(SnapshotFile file) {
             this.file = file;
         }
 
@@ -388,7 +387,7 @@ public final class DurableStorage implements Storage {
             unfinished = null;
             complete = true;
             next = new NextGeneration(disk, directory, file, generation + 1);
-            if (!writing) { // nothing may be appended to what was found
+            if (!writing) { // the journal found at opening must not be appended to
                 settle();
             }
             diskThread.wake();
@@ -397,7 +396,7 @@ public final class DurableStorage implements Storage {
         @Override
         public void settle() {
             try {
-                DurableStorage.this.settle();
+                commitNextGeneration();
                 diskThread.check();
             } catch (IOException failure) {
                 throw failed(failure);
@@ -417,20 +416,20 @@ public final class DurableStorage implements Storage {
         }
     }
 
-    private void settle() throws IOException {
+    private void commitNextGeneration() throws IOException {
         NextGeneration following = next;
         if (following != null) {
-            following.settle(made -> begin(following.number, made));
+            following.commit(created -> switchGeneration(following.number, created));
         }
     }
 
-    private void begin(long number, JournalFile made) throws IOException {
+    private void switchGeneration(long number, JournalFile created) throws IOException {
         JournalFile before = journal;
         long last = generation;
         appending.lock();
         try {
             generation = number; // first: a thread that finds the new journal must not look for the old snapshot
-            journal = made;
+            journal = created;
             next = null;
         } finally {
             appending.unlock();
@@ -462,7 +461,7 @@ public final class DurableStorage implements Storage {
     private void sealAndClose() throws IOException {
         try {
             if (journal != null && !journal.hasFailed()) {
-                settle();
+                commitNextGeneration();
             }
         } finally {
             sealAndCloseJournal();

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Says why the system refused something: the messages of some of its exceptions are a path and nothing else. */
+/** Builds readable I/O errors. The message of some file system exceptions is only a path. */
 final class Failures {
 
     private Failures() {}
@@ -27,22 +27,22 @@ final class Failures {
         return String.valueOf(failure.getMessage());
     }
 
-    /** The failure of a storage whose file is gone, perhaps with the whole directory. */
+    /** Returns the error for a file that was deleted, perhaps with its directory. */
     static IOException deleted(Path file) {
         Path directory = file.toAbsolutePath().getParent();
         String what = directory != null && Files.notExists(directory) ? "the directory " + directory : file.toString();
         return new IOException(what + " was deleted while it was in use");
     }
 
-    /** The same failure with how much was to be written, and how much room there is. */
+    /** Adds the size of the failed write and the free space to an error. */
     static IOException ofWriting(Path file, long bytes, IOException failure) {
-        String room;
+        String freeSpace;
         try {
-            room = ", " + Files.getFileStore(file).getUsableSpace() + " bytes are free";
+            freeSpace = ", " + Files.getFileStore(file).getUsableSpace() + " bytes are free";
         } catch (IOException unknown) {
-            room = "";
+            freeSpace = "";
         }
         return new IOException(
-                reason(failure) + " (" + bytes + " bytes were to be written to " + file + room + ")", failure);
+                reason(failure) + " (" + bytes + " bytes were to be written to " + file + freeSpace + ")", failure);
     }
 }

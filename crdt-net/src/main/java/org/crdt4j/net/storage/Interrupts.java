@@ -4,15 +4,17 @@ package org.crdt4j.net.storage;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 
-/** Lets an interrupted thread finish what it does to files; it stays interrupted. Otherwise its interrupt would close the channel it uses. */
+/**
+ * Defers interrupts during file operations, since an interrupt closes the channel in use. The interrupt flag is restored.
+ */
 final class Interrupts {
 
     private Interrupts() {}
 
-    /** Something that can be repeated from the beginning. */
+    /** An operation that is safe to retry. */
     interface Attempt {
 
-        /** Whether it is done; if not, or if the thread was interrupted meanwhile, it is repeated. */
+        /** Returns whether it completed. It is retried if not, or if an interrupt closed its channel. */
         boolean succeeds() throws IOException;
     }
 

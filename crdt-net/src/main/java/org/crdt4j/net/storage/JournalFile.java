@@ -12,54 +12,54 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.error.CorruptDataException;
 
-/** The file that records are appended to. One thread appends at a time, any may write and force. */
+/** An append-only journal with group commit. One thread appends at a time; any thread may write and force. */
 final class JournalFile implements Closeable {
 
-    /* The file is longer than what was written: room is made a piece at a time, so that forcing a record need not keep a new length
-     * of the file as well. The room is full of zeros, which are no record.
+    /* Space is preallocated in chunks, so that forcing a record does not also have to flush a new file size. It is filled with
+     * zeros, which are not a valid record.
      *
-     * The thread that appends holds a lock that others wait for, and a busy disk may take long to accept a record.
-     * So the threads that write or force bring the records
-     * to the system, in their order and without that lock.
+     * The appending thread holds a contended lock, and a write to a busy disk can block. So append only queues the record; the
+     * threads that write or force drain the queue in order, without that lock.
      *
-     * What cannot be written whole is cut off again. If that fails too, the next who opens the file finds a damaged tail. */
+     * A partial write is truncated. If that fails too, the next opening finds a damaged tail. */
 
-    private static final int ROOM_BYTES = 1 << 20;
+    private static final int PREALLOCATED_BYTES = 1 << 20;
 
-    /* Behind a record of this size there is no more room than that: more such records are likely, and each byte would be written twice. */
+    /* After a record of this size only this much is preallocated: more large records are likely, and each byte would be written
+     * twice. */
     private static final int LARGE_BYTES = 1 << 16;
 
     private final Path file;
-    private final Disk.Opened opened;
-    private final Queue<ByteBuffer> waiting = new ConcurrentLinkedQueue<>();
+    private final Disk.OpenFile opened;
+    private final Queue<ByteBuffer> pending = new ConcurrentLinkedQueue<>();
     private final ReentrantLock writing = new ReentrantLock();
     private final ReentrantLock forcing = new ReentrantLock();
     private final Condition forcedFurther = forcing.newCondition();
     private boolean isForcing;
-    private long room;
+    private long allocated;
     private volatile long end;
     private volatile long written;
     private volatile long forced;
     private volatile boolean failed;
 
-    private JournalFile(Path file, Disk.Opened opened, long room, long end) {
+    private JournalFile(Path file, Disk.OpenFile opened, long allocated, long end) {
         this.file = file;
         this.opened = opened;
-        this.room = room;
+        this.allocated = allocated;
         this.end = end;
         this.written = end;
         this.forced = end;
     }
 
-    /** Begins a file, which is to be forced before it counts. */
+    /** Creates a journal. The caller must force it before relying on it. */
     static JournalFile create(Disk disk, Path file, Path snapshot) throws IOException {
-        Disk.Opened opened = disk.open(file);
+        Disk.OpenFile opened = disk.open(file);
         boolean created = false;
         try {
             opened.truncate(0);
-            opened.write(JournalRecord.mark(disk.place(file, snapshot)), 0);
+            opened.write(JournalRecord.header(disk.fingerprint(file, snapshot)), 0);
             JournalFile journal = new JournalFile(file, opened, JournalRecord.FIRST, JournalRecord.FIRST);
-            journal.makeRoom(JournalRecord.FIRST, ROOM_BYTES);
+            journal.preallocate(JournalRecord.FIRST, PREALLOCATED_BYTES);
             created = true;
             return journal;
         } finally {
@@ -69,9 +69,9 @@ final class JournalFile implements Closeable {
         }
     }
 
-    /** Goes on with a file that was scanned. What is there may not have reached the disk before, so it is forced first. */
+    /** Reopens a scanned journal. Forces it first, since its contents may not have reached the disk. */
     static JournalFile resume(Disk disk, Path file, JournalScan scanned) throws IOException {
-        Disk.Opened opened = disk.open(file);
+        Disk.OpenFile opened = disk.open(file);
         boolean resumed = false;
         try {
             opened.force();
@@ -90,7 +90,7 @@ final class JournalFile implements Closeable {
                 + " directory; the replica then catches up from its peers");
     }
 
-    /** The same for a journal, of which the part before the damage can be kept. */
+    /** Returns the error for a damaged journal, whose records before the damage can be recovered. */
     static CorruptDataException damagedRecord(Path file, long offset, String reason) {
         return new CorruptDataException(
                 "the storage is damaged in " + file + " at byte " + offset + ": " + reason
@@ -106,7 +106,7 @@ final class JournalFile implements Closeable {
         return failed;
     }
 
-    /** Adds a record, which is written later. */
+    /** Queues a record for writing. */
     void append(byte[] content) throws IOException {
         checkUsable();
         add(JournalRecord.encode(content, end, forced));
@@ -114,17 +114,17 @@ final class JournalFile implements Closeable {
 
     private void add(ByteBuffer record) {
         long after = end + record.remaining();
-        waiting.add(record);
+        pending.add(record);
         end = after;
     }
 
-    /** Says that this is the end, and that nothing was lost. */
+    /** Appends and forces the record that marks a clean end. */
     void seal() throws IOException {
         add(JournalRecord.seal(end, forced));
         force();
     }
 
-    /** Returns when the system has all that was appended before, so that it survives the end of the process. */
+    /** Hands all appended records to the operating system, so that they survive a crash of the process. */
     void write() throws IOException {
         long wanted = end;
         if (written < wanted) {
@@ -132,7 +132,7 @@ final class JournalFile implements Closeable {
             try {
                 while (written < wanted) {
                     checkUsable();
-                    write(Objects.requireNonNull(waiting.poll()));
+                    write(Objects.requireNonNull(pending.poll()));
                 }
             } finally {
                 writing.unlock();
@@ -143,11 +143,11 @@ final class JournalFile implements Closeable {
 
     private void write(ByteBuffer bytes) throws IOException {
         long after = written + bytes.remaining();
-        int more = bytes.remaining() < LARGE_BYTES ? ROOM_BYTES : LARGE_BYTES;
-        long needed = after < room ? bytes.remaining() : after + more - room;
+        int more = bytes.remaining() < LARGE_BYTES ? PREALLOCATED_BYTES : LARGE_BYTES;
+        long needed = after < allocated ? bytes.remaining() : after + more - allocated;
         boolean done = false;
         try {
-            makeRoom(after, more);
+            preallocate(after, more);
             opened.write(bytes, written);
             written = after;
             done = true;
@@ -156,7 +156,7 @@ final class JournalFile implements Closeable {
         } finally {
             if (!done) {
                 failed = true;
-                cutOff();
+                truncatePartialWrite();
             }
         }
     }
@@ -167,60 +167,60 @@ final class JournalFile implements Closeable {
         }
     }
 
-    /* Zeros behind the place where a record will end, so that the file never ends within a record that is whole. */
-    private void makeRoom(long atLeast, int more) throws IOException {
-        if (atLeast >= room) {
+    /* Preallocates zeros after the end of the next record, so that the file is always longer than its complete records. */
+    private void preallocate(long atLeast, int more) throws IOException {
+        if (atLeast >= allocated) {
             opened.write(ByteBuffer.allocate(more), atLeast);
-            room = atLeast + more;
+            allocated = atLeast + more;
         }
     }
 
-    private void cutOff() {
+    private void truncatePartialWrite() {
         try {
             opened.truncate(written);
         } catch (IOException failure) {
-            /* the caller is told of the failure that led here; what is left of the record will be found by its checksum */
-            room = written;
+            /* The caller gets the original failure; the checksum detects the partial record. */
+            allocated = written;
         }
     }
 
-    /** Returns when all that was appended before survives what it has to. */
-    void keep(Durability durability) throws IOException {
+    /** Makes all appended records as durable as requested. */
+    void persist(Durability durability) throws IOException {
         if (durability == Durability.POWER_LOSS) {
             force();
         } else {
             write();
-            checkName();
+            checkExists();
         }
     }
 
-    /** Returns when the file itself survives, and all that was appended before. */
+    /** Forces the header and the preallocated space too, even if no record was appended. */
     void forceAll() throws IOException {
         write();
         opened.force();
         force();
     }
 
-    /** Returns when all that was appended before survives. One thread forces for all that have appended until it begins; the others wait for it. */
+    /** Forces all appended records. One thread forces for all that have appended so far; the others wait for it. */
     void force() throws IOException {
         long wanted = end;
         write();
-        if (forced < wanted && isMineToForce(wanted)) {
+        if (forced < wanted && tryBeginForcing(wanted)) {
             long reached = written;
             boolean done = false;
             try {
-                opened.checkName();
+                opened.checkExists();
                 opened.force();
                 done = true;
             } finally {
-                /* after a failure the system may have forgotten what it had to write: trying again would prove nothing */
+                /* After a failed fsync the system may have dropped the dirty pages, so a retry would prove nothing. */
                 endForcing(done, reached);
             }
         }
     }
 
-    /* False if another thread has done it. No monitor is held meanwhile, or a virtual thread would keep its carrier. */
-    private boolean isMineToForce(long wanted) throws IOException {
+    /* Returns false if another thread has forced far enough. Holds no monitor, which would pin a virtual thread. */
+    private boolean tryBeginForcing(long wanted) throws IOException {
         forcing.lock();
         try {
             while (isForcing && forced < wanted) {
@@ -252,18 +252,18 @@ final class JournalFile implements Closeable {
         }
     }
 
-    /** Refuses if the file was deleted. */
-    void checkName() throws IOException {
-        boolean there = false;
+    /** Throws if the file was deleted or replaced. */
+    void checkExists() throws IOException {
+        boolean exists = false;
         try {
-            opened.checkName();
-            there = true;
+            opened.checkExists();
+            exists = true;
         } finally {
-            failed |= !there;
+            failed |= !exists;
         }
     }
 
-    /** Behind the last record. */
+    /** Returns the offset after the last record. */
     long end() {
         return end;
     }

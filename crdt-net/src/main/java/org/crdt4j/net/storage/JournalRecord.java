@@ -4,38 +4,39 @@ package org.crdt4j.net.storage;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** How a record lies in a journal. */
+/** The binary format of a journal: a header, followed by records. */
 final class JournalRecord {
 
-    /* Length of the content in 4 bytes, checksum in 4, how far the file was forced when the record was written in 8, the content. The checksum is over the
-     * other three and the offset of the record: a record at another place is none. No record is empty; the length of a seal is -1. */
+    /* A record is: the length of the content (4 bytes), a checksum (4), the offset up to which the file had been forced when it
+     * was written (8), the content. The checksum covers the other three fields and the offset of the record, so a record is
+     * invalid at any other offset. No record is empty. A seal, which marks a clean end, has length -1. */
 
     static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
     static final int SEAL = -1;
 
-    private static final long MARK = 0x6372_6474_346A_4A02L; // "crdt4jJ", format 2
+    private static final long MAGIC = 0x6372_6474_346A_4A02L; // "crdt4jJ", format 2
 
-    /** Where the first record begins. */
+    /** The offset of the first record. */
     static final int FIRST = 3 * Long.BYTES;
 
     private JournalRecord() {}
 
-    /** How a journal begins: with a mark, and twice the place where it was made, so that no wrong bit moves it. */
-    static ByteBuffer mark(long place) {
+    /** Returns the file header: the magic number, the fingerprint, and its complement to detect corruption. */
+    static ByteBuffer header(long fingerprint) {
         return ByteBuffer.allocate(FIRST)
-                .putLong(MARK)
-                .putLong(place)
-                .putLong(~place)
+                .putLong(MAGIC)
+                .putLong(fingerprint)
+                .putLong(~fingerprint)
                 .flip();
     }
 
-    static long placeIn(ByteBuffer mark) {
-        return mark.getLong(Long.BYTES);
+    static long fingerprintIn(ByteBuffer header) {
+        return header.getLong(Long.BYTES);
     }
 
-    static boolean isMark(ByteBuffer start) {
+    static boolean isHeader(ByteBuffer start) {
         return start.remaining() >= FIRST
-                && start.getLong(0) == MARK
+                && start.getLong(0) == MAGIC
                 && start.getLong(Long.BYTES) == ~start.getLong(2 * Long.BYTES);
     }
 

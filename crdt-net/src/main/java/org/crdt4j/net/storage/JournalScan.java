@@ -11,19 +11,19 @@ import java.util.Set;
 import org.crdt4j.net.storage.StorageReport.DamagedTail;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a journal, up to its end or up to where it stops making sense. */
+/** Reads a journal up to its end or its first invalid record. */
 final class JournalScan {
 
-    /* If a record is unreadable and not followed by zeros, it was being written or was damaged later. A later record tells which: if the file
-     * had been forced beyond the unreadable one by then, that one was once complete, and the journal is refused as damaged. Otherwise the tail
-     * had not been sent to any peer. Only the last forced records cannot be told from an unforced tail, so a caller that drops a tail must
-     * assume that peers have received it. */
+    /* An invalid record that is not just zeros is either a torn write or later corruption. A following record tells which: if
+     * the file had been forced beyond the invalid record by then, that record was once complete, and the journal is refused as
+     * damaged. Otherwise no peer has received the tail. Corruption of the last forced records looks like a torn write, so a
+     * caller that drops a tail must assume that peers have received it. */
 
     private static final int WINDOW_BYTES = 1 << 18;
 
     private final Path file;
-    private final Disk.Opened opened;
-    private final Set<Long> places;
+    private final Disk.OpenFile opened;
+    private final Set<Long> fingerprints;
     private final long size;
     private final Sink sink;
     private long records;
@@ -31,19 +31,19 @@ final class JournalScan {
     private long windowAt;
     private long end = JournalRecord.FIRST;
     private boolean mayBeDamaged;
-    private boolean isMarkDamaged;
+    private boolean isHeaderDamaged;
     private long recordsBeyond;
     private boolean sealed;
     private boolean copied;
     private @Nullable DamagedTail damagedTail;
 
-    private static final class Found {
+    private static final class ParsedRecord {
 
         private final int length;
         private final long forced;
         private final byte[] content;
 
-        Found(int length, long forced, byte[] content) {
+        ParsedRecord(int length, long forced, byte[] content) {
             this.length = length;
             this.forced = forced;
             this.content = content;
@@ -54,7 +54,7 @@ final class JournalScan {
         }
     }
 
-    /** Takes the records one at a time, so that they need not all fit into memory. */
+    /** Receives the records one at a time, so that they need not all fit into memory. */
     interface Sink {
 
         Sink NONE = record -> {};
@@ -62,9 +62,9 @@ final class JournalScan {
         void take(byte[] record) throws IOException;
     }
 
-    private JournalScan(Path file, Disk.Opened opened, Set<Long> places, Sink sink) throws IOException {
+    private JournalScan(Path file, Disk.OpenFile opened, Set<Long> fingerprints, Sink sink) throws IOException {
         this.sink = sink;
-        this.places = places;
+        this.fingerprints = fingerprints;
         this.file = file;
         this.opened = opened;
         this.size = opened.size();
@@ -75,47 +75,47 @@ final class JournalScan {
         return of(disk, file, snapshot, sink, false);
     }
 
-    /** The same, but damage anywhere ends the journal, and the whole records behind it are counted. */
+    /** Reads a journal for repair: any damage ends it, and the intact records after the damage are counted. */
     static JournalScan ofDamaged(Disk disk, Path file, Path snapshot, Sink sink) throws IOException {
         return of(disk, file, snapshot, sink, true);
     }
 
     private static JournalScan of(Disk disk, Path file, Path snapshot, Sink sink, boolean mayBeDamaged)
             throws IOException {
-        /* the first version of the library did not look at the time of the snapshot */
-        Set<Long> places = new HashSet<>(List.of(disk.place(file), disk.place(file, snapshot)));
-        try (Disk.Opened opened = disk.open(file)) {
-            JournalScan scan = new JournalScan(file, opened, places, sink);
+        /* The fingerprints of 0.1.0 do not include the time of the snapshot. */
+        Set<Long> fingerprints = new HashSet<>(List.of(disk.fingerprint(file), disk.fingerprint(file, snapshot)));
+        try (Disk.OpenFile opened = disk.open(file)) {
+            JournalScan scan = new JournalScan(file, opened, fingerprints, sink);
             scan.mayBeDamaged = mayBeDamaged;
             scan.run();
             return scan;
         }
     }
 
-    /** Whether nothing was written behind its mark. */
+    /** Returns whether the journal has nothing after its header. */
     static boolean isUnused(Disk disk, Path file) throws IOException {
-        try (Disk.Opened opened = disk.open(file)) {
+        try (Disk.OpenFile opened = disk.open(file)) {
             JournalScan scan = new JournalScan(file, opened, Set.of(), Sink.NONE);
-            return scan.nextThatIsNotZero(JournalRecord.FIRST) >= scan.size;
+            return scan.nextNonZero(JournalRecord.FIRST) >= scan.size;
         }
     }
 
-    /** How many records there are up to the end. */
+    /** Returns the number of records before the end or the damage. */
     long records() {
         return records;
     }
 
-    /** Behind the last record that is whole. */
+    /** Returns the offset after the last intact record. */
     long end() {
         return end;
     }
 
-    /** Whether the last thing in it is a seal. */
+    /** Returns whether the journal ends with a seal. */
     boolean isSealed() {
         return sealed;
     }
 
-    /** Whether it was made at another place. */
+    /** Returns whether the journal was created in another directory. */
     boolean isCopied() {
         return copied;
     }
@@ -124,25 +124,27 @@ final class JournalScan {
         return Optional.ofNullable(damagedTail);
     }
 
-    /** Whether the journal does not begin as it should; the records may be whole all the same. */
-    boolean isMarkDamaged() {
-        return isMarkDamaged;
+    /** Returns whether the header is invalid; the records may still be intact. */
+    boolean isHeaderDamaged() {
+        return isHeaderDamaged;
     }
 
-    /** How many whole records there are behind the damage, if this was read as a damaged journal. */
+    /** Returns the number of intact records after the damage; counted only by {@link #ofDamaged}. */
     long recordsBeyond() {
         return recordsBeyond;
     }
 
     private void run() throws IOException {
         ByteBuffer start = bytes(0, (int) Math.min(size, JournalRecord.FIRST));
-        isMarkDamaged = !JournalRecord.isMark(start);
-        if (isMarkDamaged && !mayBeDamaged) {
+        isHeaderDamaged = !JournalRecord.isHeader(start);
+        if (isHeaderDamaged && !mayBeDamaged) {
             throw JournalFile.damagedRecord(file, 0, "this is not the beginning of a journal");
         }
-        long madeAt = isMarkDamaged ? Place.UNKNOWN : JournalRecord.placeIn(start);
-        copied = madeAt != Place.UNKNOWN && !places.contains(Place.UNKNOWN) && !places.contains(madeAt);
-        for (Found found = find(end); found != null; found = find(end)) {
+        long stored = isHeaderDamaged ? DirectoryFingerprint.UNKNOWN : JournalRecord.fingerprintIn(start);
+        copied = stored != DirectoryFingerprint.UNKNOWN
+                && !fingerprints.contains(DirectoryFingerprint.UNKNOWN)
+                && !fingerprints.contains(stored);
+        for (ParsedRecord found = recordAt(end); found != null; found = recordAt(end)) {
             sealed = found.length == JournalRecord.SEAL;
             if (!sealed) {
                 sink.take(found.content);
@@ -150,19 +152,19 @@ final class JournalScan {
             }
             end = found.end(end);
         }
-        long stray = nextThatIsNotZero(end);
+        long stray = nextNonZero(end);
         if (stray < size) {
             sealed = false;
-            lookBeyond(stray);
+            scanPastDamage(stray);
             damagedTail = new DamagedTail(file, end, "what begins here is no whole record");
         }
     }
 
-    private void lookBeyond(long stray) throws IOException {
+    private void scanPastDamage(long stray) throws IOException {
         for (long at = Math.max(end + 1, stray - JournalRecord.HEADER_BYTES);
                 at + JournalRecord.HEADER_BYTES <= size;
                 at++) {
-            Found found = find(at);
+            ParsedRecord found = recordAt(at);
             if (found != null && mayBeDamaged) {
                 recordsBeyond += found.length == JournalRecord.SEAL ? 0 : 1;
                 at = found.end(at) - 1;
@@ -173,7 +175,7 @@ final class JournalScan {
         }
     }
 
-    private @Nullable Found find(long at) throws IOException {
+    private @Nullable ParsedRecord recordAt(long at) throws IOException {
         if (at + JournalRecord.HEADER_BYTES > size) {
             return null;
         }
@@ -193,10 +195,10 @@ final class JournalScan {
         }
         byte[] copy = new byte[content.remaining()];
         content.get(copy);
-        return new Found(length, forced, copy);
+        return new ParsedRecord(length, forced, copy);
     }
 
-    private long nextThatIsNotZero(long from) throws IOException {
+    private long nextNonZero(long from) throws IOException {
         for (long at = from; at < size; ) {
             ByteBuffer piece = bytes(at, (int) Math.min(WINDOW_BYTES, size - at));
             while (piece.hasRemaining()) {
@@ -209,7 +211,7 @@ final class JournalScan {
         return size;
     }
 
-    /* a part of the file, which must not reach beyond its end */
+    /* The range must be within the file. */
     private ByteBuffer bytes(long at, int length) throws IOException {
         if (at < windowAt || at + length > windowAt + window.limit()) {
             window = ByteBuffer.allocate((int) Math.min(Math.max(length, WINDOW_BYTES), size - at));

@@ -9,21 +9,22 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot that is complete and still has to reach the disk, and the journal that belongs to it. Until it has its name, the generation before counts, and
- * both journals get the records.
+ * A complete snapshot that is not yet on disk, and its journal. Until a rename commits the snapshot, the previous generation is
+ * current and records go to both journals.
  */
 final class NextGeneration {
 
-    /* The snapshot is completed under the replica's lock, where nothing may wait for the disk. So the journal is made by the thread that settles, and
-     * records wait in memory until then. A writer that finds no journal need not write to it: its record is forced before the snapshot gets its name. */
+    /* The snapshot is completed under the replica's lock, where nothing may block on the disk. So the committing thread creates
+     * the journal, and records are queued until then. A writer that finds no journal need not write to it: its record is forced
+     * before the commit. */
 
     final long number;
     private final Disk disk;
     private final Directory directory;
     private final SnapshotFile snapshot;
-    private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<byte[]> pending = new ConcurrentLinkedQueue<>();
     private final ReentrantLock appending = new ReentrantLock();
-    private final ReentrantLock settling = new ReentrantLock();
+    private final ReentrantLock committing = new ReentrantLock();
     private volatile @Nullable JournalFile journal;
     private boolean begun;
 
@@ -34,71 +35,71 @@ final class NextGeneration {
         this.number = number;
     }
 
-    /** What is done when the snapshot has its name. */
-    interface Begun {
-        void with(JournalFile journal) throws IOException;
+    /** Called after the commit, with the new journal. */
+    interface CommitListener {
+        void committed(JournalFile journal) throws IOException;
     }
 
     void append(byte[] record) throws IOException {
         appending.lock();
         try {
-            JournalFile made = journal;
-            if (made == null) {
-                waiting.add(record.clone());
+            JournalFile created = journal;
+            if (created == null) {
+                pending.add(record.clone());
             } else {
-                made.append(record);
+                created.append(record);
             }
         } finally {
             appending.unlock();
         }
     }
 
-    /** Returns when all that was appended before will be there once this generation counts. */
-    void keep(Durability durability) throws IOException {
-        JournalFile made = journal;
-        if (made != null) {
-            made.keep(durability);
+    /** Ensures that all appended records are durable by the time this generation becomes current. */
+    void persist(Durability durability) throws IOException {
+        JournalFile created = journal;
+        if (created != null) {
+            created.persist(durability);
         }
     }
 
-    /** Returns when the snapshot is on the disk and has its name; does that, unless it is done. */
-    void settle(Begun then) throws IOException {
-        settling.lock();
+    /** Writes and commits the snapshot, unless another thread has done so. */
+    void commit(CommitListener listener) throws IOException {
+        committing.lock();
         try {
             if (!begun) {
-                begun = true; // what fails is not tried again: the generation before is whole
-                then.with(settleNow());
+                begun = true; // a failure is not retried: the previous generation is intact
+                listener.committed(commitNow());
             }
         } finally {
-            settling.unlock();
+            committing.unlock();
         }
     }
 
-    private JournalFile settleNow() throws IOException {
-        Path unnamed = directory.unnamedSnapshot();
+    private JournalFile commitNow() throws IOException {
+        Path temporary = directory.temporarySnapshot();
         snapshot.finish();
         snapshot.close();
-        Place.settleTime(unnamed);
-        JournalFile made = JournalFile.create(disk, directory.journal(number), unnamed);
-        takeWaiting(made);
-        made.write();
+        DirectoryFingerprint.roundModificationTime(temporary);
+        JournalFile created = JournalFile.create(disk, directory.journal(number), temporary);
+        drainPending(created);
+        created.write();
         appending.lock();
         try {
-            takeWaiting(made);
-            journal = made;
+            drainPending(created);
+            journal = created;
         } finally {
             appending.unlock();
         }
-        made.forceAll();
-        disk.forceNames(directory.path());
-        disk.rename(unnamed, directory.snapshot(number));
-        disk.forceNames(directory.path());
-        return made;
+        created.forceAll();
+        disk.forceDirectory(directory.path());
+        disk.rename(temporary, directory.snapshot(number));
+        disk.forceDirectory(directory.path());
+        return created;
     }
 
-    private void takeWaiting(JournalFile made) throws IOException {
-        for (byte[] record = waiting.poll(); record != null; record = waiting.poll()) {
-            made.append(record);
+    private void drainPending(JournalFile created) throws IOException {
+        for (byte[] record = pending.poll(); record != null; record = pending.poll()) {
+            created.append(record);
         }
     }
 }

@@ -14,39 +14,41 @@ import java.util.zip.CRC32C;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.LimitExceededException;
 
-/** A file that holds a snapshot: a mark, the length, a checksum, the bytes. It is whole before it gets its name, and read a piece at a time. */
+/**
+ * A snapshot on disk: magic number, length, checksum, content. It is committed only when complete, and read as a stream.
+ */
 final class SnapshotFile implements Closeable {
 
-    /* Who adds a part has a lock that others wait for, and a busy disk may take long to take it. So parts are written by the storage's own thread. The file is
-     * forced regularly, so that there is never much left to wait for. */
-    private static final int FORCED_BYTES = 1 << 23;
-    private static final int MANY_WAITING = 1 << 22;
-    private static final int MOST_WAITING = 1 << 25;
+    /* The thread that adds a part holds a contended lock, so the background thread does the writing. The file is forced
+     * regularly, which keeps the final flush short. */
+    private static final int FORCE_INTERVAL_BYTES = 1 << 23;
+    private static final int READY_PENDING_BYTES = 1 << 22;
+    private static final int MAX_PENDING_BYTES = 1 << 25;
 
-    /* Format 2 is for what is too long for format 1: of the length it has the lower half. The file itself says the rest. */
-    private static final long MARK = 0x6372_6474_346A_5301L; // "crdt4jS", format 1
-    private static final long LONG_MARK = MARK + 1;
+    /* Format 2 is for snapshots too long for format 1. It stores the low 32 bits of the length; the file size gives the rest. */
+    private static final long MAGIC = 0x6372_6474_346A_5301L; // "crdt4jS", format 1
+    private static final long LONG_MAGIC = MAGIC + 1;
     private static final int WINDOW_BYTES = 1 << 18;
     private static final int HEADER_BYTES = Long.BYTES + 2 * Integer.BYTES;
 
-    private final Disk.Opened opened;
+    private final Disk.OpenFile opened;
     private final CRC32C checksum = new CRC32C();
-    private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final Queue<byte[]> pending = new ConcurrentLinkedQueue<>();
+    private final AtomicLong pendingBytes = new AtomicLong();
     private final ReentrantLock writing = new ReentrantLock();
-    private volatile long adder;
+    private volatile long lastProducer;
     private volatile int lastBytes;
     private volatile boolean closed;
     private long written = HEADER_BYTES;
     private long forced = HEADER_BYTES;
 
-    private SnapshotFile(Disk.Opened opened) {
+    private SnapshotFile(Disk.OpenFile opened) {
         this.opened = opened;
     }
 
-    /** Begins a file in place of what was there. */
+    /** Creates the file, replacing an existing one. */
     static SnapshotFile create(Disk disk, Path file) throws IOException {
-        Disk.Opened opened = disk.open(file);
+        Disk.OpenFile opened = disk.open(file);
         boolean begun = false;
         try {
             opened.truncate(0);
@@ -59,32 +61,34 @@ final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Takes a part, which does not change any more. It is written later. */
+    /** Queues a part for writing. The caller must not modify it afterwards. */
     void add(byte[] part) {
-        adder = Thread.currentThread().getId();
+        lastProducer = Thread.currentThread().getId();
         lastBytes = part.length;
-        waitingBytes.addAndGet(part.length);
-        waiting.add(part);
+        pendingBytes.addAndGet(part.length);
+        pending.add(part);
     }
 
-    /** Whether few parts wait. */
+    /** Returns whether the queue has room for more parts. */
     boolean isReady() {
-        return waitingBytes.get() < MANY_WAITING;
+        return pendingBytes.get() < READY_PENDING_BYTES;
     }
 
-    /** Whether this thread has added the last part behind very many others: then it has to wait as well, or they would fill the memory. */
-    boolean isTooFast() {
-        return waitingBytes.get() - lastBytes > MOST_WAITING
-                && adder == Thread.currentThread().getId();
+    /**
+     * Returns whether this thread added the last part to a very long queue. It must then write too, which bounds the memory.
+     */
+    boolean needsBackpressure() {
+        return pendingBytes.get() - lastBytes > MAX_PENDING_BYTES
+                && lastProducer == Thread.currentThread().getId();
     }
 
-    /** Writes the parts that wait. */
-    void writeSome() throws IOException {
+    /** Writes the queued parts. */
+    void writePending() throws IOException {
         writing.lock();
         try {
-            writeWaiting();
+            drain();
         } catch (IOException failure) {
-            if (!closed) { // else it was given up
+            if (!closed) { // otherwise the snapshot was aborted
                 throw failure;
             }
         } finally {
@@ -92,27 +96,27 @@ final class SnapshotFile implements Closeable {
         }
     }
 
-    private void writeWaiting() throws IOException {
-        for (byte[] part = waiting.poll(); part != null; part = waiting.poll()) {
+    private void drain() throws IOException {
+        for (byte[] part = pending.poll(); part != null; part = pending.poll()) {
             opened.write(ByteBuffer.wrap(part), written);
             checksum.update(part, 0, part.length);
             written += part.length;
-            waitingBytes.addAndGet(-part.length);
-            if (written - forced > FORCED_BYTES) {
+            pendingBytes.addAndGet(-part.length);
+            if (written - forced > FORCE_INTERVAL_BYTES) {
                 forced = written;
                 opened.force();
             }
         }
     }
 
-    /** Writes what is left, and the header; returns when the whole file would survive the loss of power. */
+    /** Writes the remaining parts and the header, and forces the file. */
     void finish() throws IOException {
         writing.lock();
         try {
-            writeWaiting();
+            drain();
             long length = written - HEADER_BYTES;
             ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES)
-                    .putLong(markFor(length))
+                    .putLong(magicFor(length))
                     .putInt((int) length)
                     .putInt((int) checksum.getValue())
                     .flip();
@@ -129,28 +133,28 @@ final class SnapshotFile implements Closeable {
         opened.close();
     }
 
-    private static long markFor(long length) {
-        return length <= Integer.MAX_VALUE ? MARK : LONG_MARK;
+    private static long magicFor(long length) {
+        return length <= Integer.MAX_VALUE ? MAGIC : LONG_MAGIC;
     }
 
-    /** Opens a file to be read from its beginning to its end, after a look whether all of it is whole. */
+    /** Verifies the file and opens its content as a stream. */
     static InputStream read(Disk disk, Path file) throws IOException {
         check(disk, file);
         return new Content(disk.open(file));
     }
 
-    /** Refuses a file that is damaged. */
+    /** Throws if the file is damaged. */
     static void check(Disk disk, Path file) throws IOException {
-        try (Disk.Opened opened = disk.open(file)) {
+        try (Disk.OpenFile opened = disk.open(file)) {
             ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
             opened.read(header, 0);
             long length = opened.size() - HEADER_BYTES;
-            long mark = header.hasRemaining() ? 0 : header.flip().getLong();
-            if (mark != MARK && mark != LONG_MARK) {
+            long magic = header.hasRemaining() ? 0 : header.flip().getLong();
+            if (magic != MAGIC && magic != LONG_MAGIC) {
                 throw damaged(file, 0, "this is not the beginning of a snapshot");
             }
             int declared = header.getInt();
-            if (mark != markFor(length) || declared != (int) length) {
+            if (magic != magicFor(length) || declared != (int) length) {
                 throw damaged(file, Long.BYTES, declared + " bytes are declared, but there are " + length);
             }
             if (checksum(opened) != header.getInt()) {
@@ -159,7 +163,7 @@ final class SnapshotFile implements Closeable {
         }
     }
 
-    private static int checksum(Disk.Opened opened) throws IOException {
+    private static int checksum(Disk.OpenFile opened) throws IOException {
         CRC32C checksum = new CRC32C();
         ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
         for (long at = HEADER_BYTES; at < opened.size(); at += window.limit()) {
@@ -169,21 +173,21 @@ final class SnapshotFile implements Closeable {
         return (int) checksum.getValue();
     }
 
-    /** What stands behind the header. */
+    /** The bytes after the header. */
     private static final class Content extends InputStream {
 
-        /* some virtual machines have no longer arrays */
-        private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
+        /* the longest array that all JVMs support */
+        private static final int MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
 
-        private final Disk.Opened opened;
+        private final Disk.OpenFile opened;
         private final ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
         private long at = HEADER_BYTES;
 
-        Content(Disk.Opened opened) {
+        Content(Disk.OpenFile opened) {
             this.opened = opened;
         }
 
-        private boolean isOver() throws IOException {
+        private boolean isAtEnd() throws IOException {
             if (!window.hasRemaining()) {
                 opened.read(window.clear(), at);
                 window.flip();
@@ -194,12 +198,12 @@ final class SnapshotFile implements Closeable {
 
         @Override
         public int read() throws IOException {
-            return isOver() ? -1 : window.get() & 0xFF;
+            return isAtEnd() ? -1 : window.get() & 0xFF;
         }
 
         @Override
         public int read(byte[] into, int from, int length) throws IOException {
-            if (length > 0 && isOver()) {
+            if (length > 0 && isAtEnd()) {
                 return -1;
             }
             int count = Math.min(length, window.remaining());
@@ -210,7 +214,7 @@ final class SnapshotFile implements Closeable {
         @Override
         public byte[] readAllBytes() throws IOException {
             long left = opened.size() - at + window.remaining();
-            if (left > MOST_BYTES) {
+            if (left > MAX_ARRAY_LENGTH) {
                 throw new LimitExceededException("a snapshot of " + left
                         + " bytes, which no array can hold: read it as a stream (Storage.openSnapshot)");
             }

@@ -9,29 +9,29 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Says how the last life of a storage ended: it was closed, and where the journal ended then; or it is open, or ended without that, and which
- * {@link Durability} it had.
+ * Records whether the storage was closed cleanly. If so, it has the end offset of the journal; if not, the {@link Durability} in
+ * use.
  */
 record StateFile(Kind kind, long generation, long end, long boot, long machine, boolean isReplaced) {
 
-    /* The journal cannot say that itself: after a loss of power it may end where it ended at some time before. So this file is written and forced
-     * before the first record of a life.
+    /* The journal cannot record this itself: after a power failure it may end at an earlier seal. So this file is forced before
+     * the first record after an opening.
      *
-     * Each time it is a new file, which names itself: the number and the birth time that the file system has given it, which no program can choose. A backup
-     * that is written into the files of a directory brings the name of an earlier one. */
+     * Each write creates a new file that contains its own fingerprint and creation time, which no program can choose. A backup
+     * that is restored in place contains those of an earlier file. */
 
     enum Kind {
-        /** There is no such file: the storage is new, or was written by the first version of the library. */
+        /** There is no such file: the storage is new, or was written by 0.1.0. */
         ABSENT(0),
         /** The file is damaged, so nothing is known. */
         UNREADABLE(0),
         CLOSED(1),
         OPEN_FOR_POWER_LOSS(2),
         OPEN_FOR_PROCESS_CRASH(3),
-        /** A part of the journal was given up. */
-        CUT(4);
+        /** A repair has truncated the journal. */
+        TRUNCATED(4);
 
-        /* as it is stored */
+        /* the stored value */
         private final int code;
 
         Kind(int code) {
@@ -47,12 +47,12 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
     }
 
     static final String NAME = "state";
-    private static final String UNNAMED = "state-unfinished";
+    private static final String TEMPORARY = "state-unfinished";
 
-    private static final long MARK = 0x6372_6474_346A_5403L; // "crdt4jT", format 3
+    private static final long MAGIC = 0x6372_6474_346A_5403L; // "crdt4jT", format 3
     private static final int BYTES = 6 * Long.BYTES + 2 * Integer.BYTES;
 
-    /** What is to be written. */
+    /** Creates a state for writing; {@link #write} adds the fingerprints. */
     StateFile(Kind kind, long generation, long end) {
         this(kind, generation, end, 0, 0, false);
     }
@@ -72,14 +72,14 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
             return new StateFile(Kind.ABSENT, 0, 0);
         }
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        try (Disk.Opened opened = disk.open(file)) {
+        try (Disk.OpenFile opened = disk.open(file)) {
             opened.read(bytes, 0);
         }
         bytes.flip();
-        boolean whole = bytes.limit() == BYTES
-                && bytes.getLong(0) == MARK
+        boolean isValid = bytes.limit() == BYTES
+                && bytes.getLong(0) == MAGIC
                 && bytes.getInt(BYTES - Integer.BYTES) == checksum(bytes.array());
-        if (!whole) {
+        if (!isValid) {
             return new StateFile(Kind.UNREADABLE, 0, 0);
         }
         bytes.getLong();
@@ -88,26 +88,28 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
         long boot = bytes.getLong();
         long machine = bytes.getLong();
         long self = bytes.getLong();
-        boolean isReplaced = !Place.isBirth(self, disk.place(file), file);
+        boolean isReplaced = !DirectoryFingerprint.matchesCreation(self, disk.fingerprint(file), file);
         return new StateFile(Kind.of(bytes.getInt()), generation, end, boot, machine, isReplaced);
     }
 
     /**
-     * Whether others may know what came after: the storage was open when the machine was set back, or its files were; or it was closed, and is on the disk of
-     * another machine now, which may have been made from an image.
+     * Returns whether this may be a restored earlier state. That is so if the storage was open and the machine has rebooted or
+     * the journal was touched, or if it was closed and is now on another machine, which may be a clone of an image.
      */
     boolean mayBeEarlier(Disk disk, Path journal) throws IOException {
-        if (disk.place(journal) == Place.UNKNOWN) {
+        if (disk.fingerprint(journal) == DirectoryFingerprint.UNKNOWN) {
             return false;
         }
-        boolean isStarted = boot != Place.UNKNOWN && disk.boot() != Place.UNKNOWN && boot != disk.boot();
+        boolean isRebooted = boot != DirectoryFingerprint.UNKNOWN
+                && disk.boot() != DirectoryFingerprint.UNKNOWN
+                && boot != disk.boot();
         boolean isOpen = kind == Kind.OPEN_FOR_POWER_LOSS || kind == Kind.OPEN_FOR_PROCESS_CRASH;
         return isOpen
-                ? isStarted || Place.isTouched(journal)
-                : kind == Kind.CLOSED && isStarted && Machine.differ(machine, disk.machine());
+                ? isRebooted || DirectoryFingerprint.isTouched(journal)
+                : kind == Kind.CLOSED && isRebooted && MachineFingerprint.differ(machine, disk.machine());
     }
 
-    /** Whether the storage was closed, and nothing has happened to its journal since. */
+    /** Returns whether the storage was closed cleanly and its journal has not changed since. */
     boolean isCleanEnd(long journal, JournalScan scan) {
         if (scan.damagedTail().isPresent()) {
             return false;
@@ -117,25 +119,25 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
                 : kind == Kind.CLOSED && generation == journal && end == scan.end();
     }
 
-    /** Returns when it would survive the loss of power. */
+    /** Replaces the file atomically and durably. */
     void write(Disk disk, Path directory) throws IOException {
-        Path unnamed = directory.resolve(UNNAMED);
-        Files.deleteIfExists(unnamed);
-        try (Disk.Opened opened = disk.open(unnamed)) {
+        Path temporary = directory.resolve(TEMPORARY);
+        Files.deleteIfExists(temporary);
+        try (Disk.OpenFile opened = disk.open(temporary)) {
             ByteBuffer bytes = ByteBuffer.allocate(BYTES)
-                    .putLong(MARK)
+                    .putLong(MAGIC)
                     .putLong(generation)
                     .putLong(end)
                     .putLong(disk.boot())
                     .putLong(disk.machine())
-                    .putLong(disk.birth(unnamed))
+                    .putLong(disk.creationFingerprint(temporary))
                     .putInt(kind.code);
             bytes.putInt(checksum(bytes.array())).flip();
             opened.write(bytes, 0);
             opened.force();
         }
-        disk.rename(unnamed, directory.resolve(NAME));
-        disk.forceNames(directory);
+        disk.rename(temporary, directory.resolve(NAME));
+        disk.forceDirectory(directory);
     }
 
     private static int checksum(byte[] bytes) {

@@ -13,11 +13,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A file of the system that stays open though threads are interrupted while they use it. */
-final class SystemFile implements Disk.Opened {
+/** A file that stays usable when a thread is interrupted during I/O. */
+final class SystemFile implements Disk.OpenFile {
 
-    /* An interrupt closes the channel that the thread is using, for all threads. Then the file is opened again and the action repeated, which is
-     * right since each of them says where in the file it applies. The thread stays interrupted. */
+    /* An interrupt closes the channel for all threads. The file is then reopened and the operation retried, which is safe
+     * because all operations are positional. The thread stays interrupted. */
 
     private final Path file;
     private final @Nullable Object key;
@@ -42,20 +42,20 @@ final class SystemFile implements Disk.Opened {
                 action.on(current);
                 return true;
             } catch (ClosedChannelException unusable) {
-                openAgain(current, unusable);
+                reopen(current, unusable);
                 return false;
             }
         });
     }
 
-    private void openAgain(FileChannel unusable, ClosedChannelException reason) throws IOException {
+    private void reopen(FileChannel unusable, ClosedChannelException reason) throws IOException {
         opening.lock();
         try {
             if (closed) {
                 throw reason;
             }
             if (channel == unusable) {
-                checkName();
+                checkExists();
                 channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             }
         } finally {
@@ -68,7 +68,7 @@ final class SystemFile implements Disk.Opened {
     }
 
     @Override
-    public void checkName() throws IOException {
+    public void checkExists() throws IOException {
         Object now;
         try {
             now = key();

@@ -22,16 +22,16 @@ final class CachingDisk implements Disk {
     }
 
     @Override
-    public Opened open(Path file) throws IOException {
+    public OpenFile open(Path file) throws IOException {
         return new Cached(Disk.super.open(file));
     }
 
-    private static final class Cached implements Opened {
+    private static final class Cached implements OpenFile {
 
-        private final Opened file;
+        private final OpenFile file;
         private final List<Write> writes = new ArrayList<>();
 
-        Cached(Opened file) {
+        Cached(OpenFile file) {
             this.file = file;
         }
 
@@ -73,8 +73,8 @@ final class CachingDisk implements Disk {
         }
 
         @Override
-        public void checkName() throws IOException {
-            file.checkName();
+        public void checkExists() throws IOException {
+            file.checkExists();
         }
 
         @Override

@@ -32,8 +32,8 @@ final class DurableStorageTest {
     /** Does not tell copies, so that a copy can stand for what a killed process leaves behind. */
     private static final Disk ANYWHERE = new Disk() {
         @Override
-        public long place(Path journal) {
-            return Place.UNKNOWN;
+        public long fingerprint(Path journal) {
+            return DirectoryFingerprint.UNKNOWN;
         }
     };
 
@@ -330,14 +330,16 @@ final class DurableStorageTest {
                 one.<String>set("tags").snapshot(), other.<String>set("tags").snapshot());
     }
 
-    private void assumeNumberedFiles() throws IOException {
+    private void assumeStableInodes() throws IOException {
         Path probe = Files.createFile(directory.resolve("probe"));
-        Assumptions.assumeTrue(Place.of(probe) != Place.UNKNOWN, "this file system does not number its files");
+        Assumptions.assumeTrue(
+                DirectoryFingerprint.of(probe) != DirectoryFingerprint.UNKNOWN,
+                "this file system does not number its files");
     }
 
     @Test
     void copiedDirectory_goesOnAsAnotherReplica() throws IOException {
-        assumeNumberedFiles();
+        assumeStableInodes();
         Path home = directory.resolve("home");
         ReplicaId original;
         try (Replica replica = open(DurableStorage.open(home))) {
@@ -369,7 +371,7 @@ final class DurableStorageTest {
 
     @Test
     void backupPutBack_losesNothing_thoughItMakesEventsBeforeItMeetsAPeer() throws IOException {
-        assumeNumberedFiles();
+        assumeStableInodes();
         Path home = directory.resolve("home");
         try (Replica peer = Replica.builder("us").open()) {
             try (Replica replica = open(DurableStorage.open(home))) {
@@ -394,7 +396,7 @@ final class DurableStorageTest {
 
     @Test
     void movedDirectory_keepsItsIdentity() throws IOException {
-        assumeNumberedFiles();
+        assumeStableInodes();
         Path home = directory.resolve("home");
         ReplicaId id;
         try (Replica replica = open(DurableStorage.open(home))) {
@@ -411,7 +413,7 @@ final class DurableStorageTest {
 
     @Test
     void copyUnderItsOldIdentity_isRefused() throws IOException {
-        assumeNumberedFiles();
+        assumeStableInodes();
         Path home = directory.resolve("home");
         ReplicaId id;
         try (Replica replica = open(DurableStorage.open(home))) {

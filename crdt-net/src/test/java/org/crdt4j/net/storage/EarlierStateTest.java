@@ -41,10 +41,10 @@ final class EarlierStateTest {
     private final Replica peer = Replica.builder("us").open();
 
     @BeforeEach
-    void assumeNumberedFiles() throws IOException {
+    void assumeStableInodes() throws IOException {
         home = Files.createDirectory(directory.resolve("home"));
         Assumptions.assumeTrue(
-                Place.of(Files.createFile(directory.resolve("probe"))) != Place.UNKNOWN,
+                DirectoryFingerprint.of(Files.createFile(directory.resolve("probe"))) != DirectoryFingerprint.UNKNOWN,
                 "this file system does not number its files");
     }
 
@@ -219,15 +219,15 @@ final class EarlierStateTest {
         device(devices, "eth0", "02:00:00:00:00:01", "0", true);
         device(devices, "wifi", "02:00:00:00:00:02", "1", true);
         device(devices, "bridge", "02:00:00:00:00:03", "0", false);
-        long one = Machine.of(devices);
+        long one = MachineFingerprint.of(devices);
         device(devices, "eth1", "02:00:00:00:00:04", "0", true);
-        long more = Machine.of(devices);
-        assertFalse(Machine.differ(one, more));
+        long more = MachineFingerprint.of(devices);
+        assertFalse(MachineFingerprint.differ(one, more));
         device(devices, "eth0", "02:00:00:00:00:05", "0", true);
-        assertTrue(Machine.differ(one, Machine.of(devices)));
-        assertFalse(Machine.differ(more, Machine.of(devices)));
-        assertEquals(Machine.UNKNOWN, Machine.of(directory.resolve("none")));
-        assertFalse(Machine.differ(one, Machine.UNKNOWN));
+        assertTrue(MachineFingerprint.differ(one, MachineFingerprint.of(devices)));
+        assertFalse(MachineFingerprint.differ(more, MachineFingerprint.of(devices)));
+        assertEquals(MachineFingerprint.UNKNOWN, MachineFingerprint.of(directory.resolve("none")));
+        assertFalse(MachineFingerprint.differ(one, MachineFingerprint.UNKNOWN));
     }
 
     private static void device(Path devices, String name, String address, String type, boolean isReal)

@@ -42,9 +42,9 @@ final class FailingDisk implements Disk {
     }
 
     @Override
-    public Opened open(Path file) throws IOException {
-        Opened opened = Disk.super.open(file);
-        return new Opened() {
+    public OpenFile open(Path file) throws IOException {
+        OpenFile opened = Disk.super.open(file);
+        return new OpenFile() {
             @Override
             public void write(ByteBuffer bytes, long at) throws IOException {
                 if (isFull()) {
@@ -90,8 +90,8 @@ final class FailingDisk implements Disk {
     }
 
     @Override
-    public void forceNames(Path directory) throws IOException {
+    public void forceDirectory(Path directory) throws IOException {
         step();
-        Disk.super.forceNames(directory);
+        Disk.super.forceDirectory(directory);
     }
 }

@@ -36,12 +36,12 @@ final class LongSnapshotTest {
     private static final class HollowDisk implements Disk {
 
         @Override
-        public Opened open(Path file) throws IOException {
+        public OpenFile open(Path file) throws IOException {
             return new Hollow(Disk.super.open(file));
         }
     }
 
-    private record Hollow(Disk.Opened file) implements Disk.Opened {
+    private record Hollow(Disk.OpenFile file) implements Disk.OpenFile {
 
         private static final long FROM = 1 << 12;
         private static final long TO = LENGTH - (1 << 12);
@@ -120,7 +120,7 @@ final class LongSnapshotTest {
             assertArrayEquals(LAST, stream.readAllBytes());
             assertThrows(LimitExceededException.class, storage::loadSnapshot);
         }
-        try (Disk.Opened file = Disk.SYSTEM.open(snapshot())) {
+        try (Disk.OpenFile file = Disk.SYSTEM.open(snapshot())) {
             file.truncate(file.size() - 1);
         }
         assertThrows(CorruptDataException.class, () -> open().openSnapshot());

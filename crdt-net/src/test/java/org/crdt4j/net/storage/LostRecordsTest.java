@@ -21,8 +21,8 @@ final class LostRecordsTest {
 
     private static final Disk ANYWHERE = new Disk() {
         @Override
-        public long place(Path journal) {
-            return Place.UNKNOWN;
+        public long fingerprint(Path journal) {
+            return DirectoryFingerprint.UNKNOWN;
         }
     };
 

@@ -31,18 +31,18 @@ final class SlowSnapshotTest {
         private int snapshots;
 
         @Override
-        public Opened open(Path file) throws IOException {
-            Opened opened = Disk.super.open(file);
+        public OpenFile open(Path file) throws IOException {
+            OpenFile opened = Disk.super.open(file);
             boolean isSlow = file.getFileName().toString().startsWith("snapshot") && ++snapshots > 1;
             return isSlow ? new Slow(opened) : opened;
         }
     }
 
-    private final class Slow implements Disk.Opened {
+    private final class Slow implements Disk.OpenFile {
 
-        private final Disk.Opened file;
+        private final Disk.OpenFile file;
 
-        Slow(Disk.Opened file) {
+        Slow(Disk.OpenFile file) {
             this.file = file;
         }
 

@@ -138,7 +138,9 @@ final class StorageUseTest {
     @Test
     void backupPutBackInPlace_losesNothing_thoughItMakesEventsBeforeItMeetsAPeer() throws IOException {
         Path probe = Files.createFile(directory.resolve("probe"));
-        Assumptions.assumeTrue(Place.of(probe) != Place.UNKNOWN, "this file system does not number its files");
+        Assumptions.assumeTrue(
+                DirectoryFingerprint.of(probe) != DirectoryFingerprint.UNKNOWN,
+                "this file system does not number its files");
         Path home = directory.resolve("home");
         try (Replica peer = Replica.builder("us").open()) {
             Set<String> expected = new TreeSet<>();
@@ -235,9 +237,9 @@ final class StorageUseTest {
         List<Path> forced = new ArrayList<>();
         Disk disk = new Disk() {
             @Override
-            public void forceNames(Path names) throws IOException {
+            public void forceDirectory(Path names) throws IOException {
                 forced.add(names);
-                Disk.super.forceNames(names);
+                Disk.super.forceDirectory(names);
             }
         };
         Path home = directory.resolve("a").resolve("b");
@@ -297,10 +299,10 @@ final class StorageUseTest {
     @Test
     void onlyFileSystemsThatStoreTheNumbersOfFiles_tellCopies() {
         for (String type : List.of("ext4", "xfs", "btrfs", "apfs", "nfs4")) {
-            assertTrue(Place.isNumbered(type), type);
+            assertTrue(DirectoryFingerprint.hasStableInodes(type), type);
         }
         for (String type : List.of("exfat", "vfat", "msdos", "fuseblk", "fuse.sshfs", "cifs", "")) {
-            assertFalse(Place.isNumbered(type), type);
+            assertFalse(DirectoryFingerprint.hasStableInodes(type), type);
         }
     }
 }

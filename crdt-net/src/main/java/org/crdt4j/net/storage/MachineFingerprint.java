@@ -9,30 +9,29 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which machine this is, as a number that does not change when it is started again. Two machines that go on from one image in one network have different
- * addresses there.
+ * Identifies a machine across reboots by its MAC addresses. Two clones of one image in one network have different addresses.
  */
-final class Machine {
+final class MachineFingerprint {
 
-    /* Up to four hashes of 16 bits, one for each network device that has the address with which it was made. A machine may lose a device or get another one, so
-     * two are the same if they have one address in common. Containers have devices of their own with each start, which are not looked at. */
+    /* Up to four 16-bit hashes, one for each physical network device with a permanent address. Devices come and go, so two
+     * fingerprints match if they share one address. The virtual devices of containers change with each start and are ignored. */
 
     static final long UNKNOWN = 0;
 
     /** This machine; unknown outside of Linux, and in most containers. */
-    static final long THIS = of(Path.of("/sys/class/net"));
+    static final long LOCAL = of(Path.of("/sys/class/net"));
 
-    private static final int MOST = 4;
+    private static final int MAX_ADDRESSES = 4;
 
-    private Machine() {}
+    private MachineFingerprint() {}
 
     static long of(Path devices) {
         SortedSet<String> addresses = new TreeSet<>();
         try (DirectoryStream<Path> all = Files.newDirectoryStream(devices)) {
             for (Path device : all) {
-                boolean isMade = Files.exists(device.resolve("device"))
+                boolean isPermanent = Files.exists(device.resolve("device"))
                         && read(device, "addr_assign_type").equals("0");
-                if (isMade) {
+                if (isPermanent) {
                     addresses.add(read(device, "address"));
                 }
             }
@@ -40,7 +39,7 @@ final class Machine {
             return UNKNOWN;
         }
         long machine = UNKNOWN;
-        for (String address : addresses.stream().limit(MOST).toList()) {
+        for (String address : addresses.stream().limit(MAX_ADDRESSES).toList()) {
             machine = machine << Short.SIZE | hash(address);
         }
         return machine;
@@ -56,7 +55,7 @@ final class Machine {
         return Math.max(1, hash >>> Short.SIZE);
     }
 
-    /** Whether two numbers are certainly of different machines. */
+    /** Returns whether two fingerprints certainly belong to different machines. */
     static boolean differ(long one, long other) {
         if (one == UNKNOWN || other == UNKNOWN) {
             return false;

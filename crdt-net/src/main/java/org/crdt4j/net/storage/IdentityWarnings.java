@@ -5,12 +5,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 
-/** Tells the operator why a replica takes a new identity when its directory is opened. */
-final class Findings {
+/** Logs why a replica takes a new identity when its directory is opened. */
+final class IdentityWarnings {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.net");
 
-    private Findings() {}
+    private IdentityWarnings() {}
 
     static void log(Path directory, boolean isCopy, boolean mayBeEarlier) {
         if (isCopy) {
