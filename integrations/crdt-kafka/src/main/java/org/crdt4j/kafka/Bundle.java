@@ -14,33 +14,26 @@ import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that take effect only together, in as many records as they need: a large message, or all that has changed since a version. They are written in
- * one transaction, and records of others may lie between them.
+ * The header of a record that belongs to a bundle: messages that take effect only together, such as one large message or all
+ * changes since a version. A bundle is written in one transaction; records of other writers may be interleaved.
  *
  * @param id the same in all records of the bundle
- * @param isFirst whether this is its first record
- * @param isLast whether it is the last one
- * @param isContinued whether the message goes on in the next record
+ * @param isContinued whether the message continues in the next record
  */
 record Bundle(long id, boolean isFirst, boolean isLast, boolean isContinued) {
 
-    /** Below the 1 MiB that a broker takes unless it is told otherwise. */
-    static final int MOST_BYTES = 900_000;
+    /** Below the broker's default limit of 1 MiB. */
+    static final int MAX_BYTES = 900_000;
 
     private static final String HEADER = "b";
     private static final int FIRST = 1;
     private static final int LAST = 2;
     private static final int CONTINUED = 4;
 
-    /**
-     * What was written.
-     *
-     * @param first the place of the first record
-     * @param bytes the size of the messages
-     */
+    /** The metadata of a bundle's first record, and the total size of its messages. */
     record Written(Future<RecordMetadata> first, long bytes) {}
 
-    /** Writes messages as one bundle, which is at least one. They are made as they are written. */
+    /** Writes one or more messages as a bundle, consuming the iterator lazily. */
     static Written write(
             Producer<byte[], byte[]> producer,
             String topic,
@@ -54,12 +47,12 @@ record Bundle(long id, boolean isFirst, boolean isLast, boolean isContinued) {
             byte[] message = messages.next();
             int from = 0;
             do {
-                int to = Math.min(message.length, from + MOST_BYTES);
+                int to = Math.min(message.length, from + MAX_BYTES);
                 boolean isWhole = to == message.length;
                 byte[] part = from == 0 && isWhole ? message : Arrays.copyOfRange(message, from, to);
-                Bundle place = new Bundle(id, first == null, isWhole && !messages.hasNext(), !isWhole);
+                Bundle position = new Bundle(id, first == null, isWhole && !messages.hasNext(), !isWhole);
                 ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, partition, key, part);
-                record.headers().add(HEADER, place.toBytes());
+                record.headers().add(HEADER, position.toBytes());
                 Future<RecordMetadata> written = producer.send(record);
                 first = first == null ? written : first;
                 from = to;
@@ -74,7 +67,7 @@ record Bundle(long id, boolean isFirst, boolean isLast, boolean isContinued) {
         return ByteBuffer.allocate(Long.BYTES + 1).putLong(id).put((byte) flags).array();
     }
 
-    /** The place of a record in its bundle; null if it belongs to none. */
+    /** Parses the header; returns null if the record belongs to no bundle. */
     static @Nullable Bundle of(Headers headers) {
         Header header = headers.lastHeader(HEADER);
         if (header == null || header.value() == null || header.value().length != Long.BYTES + 1) {

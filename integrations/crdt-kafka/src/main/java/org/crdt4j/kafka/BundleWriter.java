@@ -8,11 +8,11 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Writes bundles into the topic of changes: whole or not at all. Belongs to one thread. */
+/** Writes bundles atomically to the topic of changes. Not thread-safe. */
 final class BundleWriter implements AutoCloseable {
 
-    /* readers of the changes cannot pass a transaction that is open */
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    /* An open transaction blocks all readers of the partition. */
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final Clients clients;
     private final String topic;
@@ -25,11 +25,11 @@ final class BundleWriter implements AutoCloseable {
         this.name = name;
     }
 
-    /** Ends what a process of this name has left unfinished: readers cannot pass it before. */
+    /** Aborts any transaction that an earlier process of this name left open, since it blocks readers. */
     Producer<byte[], byte[]> begin() {
         Producer<byte[], byte[]> present = producer;
         if (present == null) {
-            present = clients.transactional(name.get(), LONGEST);
+            present = clients.transactional(name.get(), TRANSACTION_TIMEOUT);
             producer = present;
             present.initTransactions();
         }
@@ -37,19 +37,16 @@ final class BundleWriter implements AutoCloseable {
     }
 
     /**
-     * Writes a bundle. If that fails, it is not known whether it is there; writing it again does no harm.
+     * Writes a bundle. After a failure the outcome is unknown, but writing it again is harmless.
      *
-     * @param partition where to
-     * @param birth the key of a birth that comes before it; null for none
-     * @param key the key of the bundle
-     * @param messages what it has
+     * @param epochKey the key of an epoch record to write first; null for none
      */
-    void write(int partition, byte @Nullable [] birth, byte[] key, Iterator<byte[]> messages) {
+    void write(int partition, byte @Nullable [] epochKey, byte[] key, Iterator<byte[]> messages) {
         try {
             Producer<byte[], byte[]> writer = begin();
             writer.beginTransaction();
-            if (birth != null) {
-                var unused = writer.send(new ProducerRecord<>(topic, partition, birth, new byte[0]));
+            if (epochKey != null) {
+                var unused = writer.send(new ProducerRecord<>(topic, partition, epochKey, new byte[0]));
             }
             Bundle.write(writer, topic, partition, key, messages);
             writer.commitTransaction();

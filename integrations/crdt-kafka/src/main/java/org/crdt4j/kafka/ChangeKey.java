@@ -6,53 +6,53 @@ import org.crdt4j.causality.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of a record in the topic of changes: whose it is. Nothing is ever found by it.
+ * The key of a record in the topic of changes. It identifies the writer and is never used for lookup.
  *
- * @param kind what the record is
- * @param life the life of its writer
- * @param event the last number of the writer's own events that the record, or the bundle that it belongs to, makes known
- * @param identity whose life begins, if one does
+ * @param epochId the {@link Epoch} of the writer
+ * @param event the writer's last event number in this record or its bundle
+ * @param identity set only in a record that begins an epoch
  */
-record ChangeKey(Kind kind, int life, long event, @Nullable ReplicaId identity) {
+record ChangeKey(
+        Kind kind, int epochId, long event, @Nullable ReplicaId identity) {
 
     enum Kind {
-        /** One of a newer release, or of something else. */
+        /** Written by a newer release, or by another program. */
         UNKNOWN,
         CHANGE,
         /** Several changes, see {@link Pack}. */
         PACK,
-        BIRTH
+        EPOCH
     }
 
     private static final byte CHANGE = 1;
-    private static final byte BIRTH = 2;
+    private static final byte EPOCH = 2;
     private static final byte PACK = 3;
     private static final int FIXED_BYTES = 5;
-    private static final int BIRTH_BYTES = FIXED_BYTES + Long.BYTES + Integer.BYTES;
+    private static final int EPOCH_BYTES = FIXED_BYTES + Long.BYTES + Integer.BYTES;
     private static final ChangeKey UNKNOWN = new ChangeKey(Kind.UNKNOWN, 0, 0, null);
 
-    /** Of a change; the number takes as few bytes as it can, since each change has one. */
-    static byte[] ofChange(int life, long event) {
-        return of(CHANGE, life, event);
+    /** Returns the key of a change. The event number has a variable length, since every change carries one. */
+    static byte[] ofChange(int epochId, long event) {
+        return of(CHANGE, epochId, event);
     }
 
-    static byte[] ofPack(int life, long event) {
-        return of(PACK, life, event);
+    static byte[] ofPack(int epochId, long event) {
+        return of(PACK, epochId, event);
     }
 
-    private static byte[] of(byte kind, int life, long event) {
+    private static byte[] of(byte kind, int epochId, long event) {
         int bytes = (Long.SIZE - Long.numberOfLeadingZeros(event) + 7) / 8;
-        ByteBuffer key = ByteBuffer.allocate(FIXED_BYTES + bytes).put(kind).putInt(life);
+        ByteBuffer key = ByteBuffer.allocate(FIXED_BYTES + bytes).put(kind).putInt(epochId);
         for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
             key.put((byte) (event >>> shift));
         }
         return key.array();
     }
 
-    static byte[] ofBirth(ReplicaId identity, int life) {
-        return ByteBuffer.allocate(BIRTH_BYTES)
-                .put(BIRTH)
-                .putInt(life)
+    static byte[] ofEpoch(ReplicaId identity, int epochId) {
+        return ByteBuffer.allocate(EPOCH_BYTES)
+                .put(EPOCH)
+                .putInt(epochId)
                 .putLong(identity.id())
                 .putInt(identity.incarnation())
                 .array();
@@ -64,9 +64,9 @@ record ChangeKey(Kind kind, int life, long event, @Nullable ReplicaId identity) 
         }
         ByteBuffer key = ByteBuffer.wrap(bytes);
         byte kind = key.get();
-        int life = key.getInt();
-        if (kind == BIRTH && bytes.length == BIRTH_BYTES) {
-            return new ChangeKey(Kind.BIRTH, life, 0, new ReplicaId(key.getLong(), key.getInt()));
+        int epochId = key.getInt();
+        if (kind == EPOCH && bytes.length == EPOCH_BYTES) {
+            return new ChangeKey(Kind.EPOCH, epochId, 0, new ReplicaId(key.getLong(), key.getInt()));
         }
         if ((kind != CHANGE && kind != PACK) || bytes.length > FIXED_BYTES + Long.BYTES) {
             return UNKNOWN;
@@ -75,6 +75,6 @@ record ChangeKey(Kind kind, int life, long event, @Nullable ReplicaId identity) 
         while (key.hasRemaining()) {
             event = (event << 8) | (key.get() & 0xff);
         }
-        return new ChangeKey(kind == PACK ? Kind.PACK : Kind.CHANGE, life, event, null);
+        return new ChangeKey(kind == PACK ? Kind.PACK : Kind.CHANGE, epochId, event, null);
     }
 }

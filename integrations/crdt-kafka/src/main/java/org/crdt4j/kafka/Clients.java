@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 
-/** Makes the clients of Kafka, with the settings on which it depends that nothing is lost. Thread-safe. */
+/** Creates Kafka clients with the settings that durability depends on. Thread-safe. */
 final class Clients implements AutoCloseable {
 
     static final int ATTEMPT_MILLIS = 10_000;
@@ -36,14 +36,14 @@ final class Clients implements AutoCloseable {
     private boolean closed;
 
     /* tests shorten it once an instance is open */
-    volatile int patienceMillis;
+    volatile int timeoutMillis;
 
-    /** Takes the settings of the application: where the brokers are, and how to authenticate. */
-    Clients(Map<String, Object> settings, Duration patience) {
+    /** Takes the application's connection and security settings. */
+    Clients(Map<String, Object> settings, Duration timeout) {
         common = new HashMap<>(settings);
         common.remove("transactional.id"); // these may be there for the application's own clients
         common.remove("group.id");
-        patienceMillis = (int) Math.min(Integer.MAX_VALUE, patience.toMillis());
+        timeoutMillis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
     }
 
     private Map<String, Object> with(Map<String, ?> ours) {
@@ -53,28 +53,30 @@ final class Clients implements AutoCloseable {
     }
 
     Admin admin() {
-        int limit = Math.max(patienceMillis, ATTEMPT_MILLIS);
+        int limit = Math.max(timeoutMillis, ATTEMPT_MILLIS);
         return Admin.create(with(Map.of("default.api.timeout.ms", limit, "request.timeout.ms", ATTEMPT_MILLIS / 2)));
     }
 
-    /** Sends changes one by one. A change that is given up has to be sent again by a bundle, so it is not given up while the process lives. */
+    /**
+     * Returns the producer for single changes. Delivery never times out, since a failed change must be resent as a bundle.
+     */
     Producer<byte[], byte[]> producer() {
         Map<String, Object> settings = new HashMap<>();
         settings.put("linger.ms", 0);
         settings.put("delivery.timeout.ms", Integer.MAX_VALUE);
-        settings.put("max.block.ms", 0); // if the buffer is full, a bundle takes over, see Outlet
+        settings.put("max.block.ms", 0); // if the buffer is full, a bundle takes over, see Outbox
         settings.put("metadata.max.idle.ms", Integer.MAX_VALUE); // a send cannot wait for metadata
         return producer(settings);
     }
 
     /**
-     * Writes a record with the {@link #producer()}, which does not wait for metadata or room by itself.
+     * Writes a record and returns its offset. Retries, since the {@link #producer()} does not block for metadata or buffer
+     * space.
      *
-     * @return its offset
-     * @throws KafkaObjectsException if it is not acknowledged in time
+     * @throws KafkaObjectsException if the record is not acknowledged in time
      */
     long write(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         String partition = "partition " + record.partition() + " of " + record.topic();
         try {
             while (true) {
@@ -101,12 +103,12 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /** Writes bundles, and states. Only one at a time has the name; one that wakes up later can write nothing any more. */
-    Producer<byte[], byte[]> transactional(String name, Duration longest) {
+    /** Returns a producer for bundles or states. It fences all earlier producers of the same name. */
+    Producer<byte[], byte[]> transactional(String name, Duration timeout) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("transactional.id", name);
         settings.put("buffer.memory", BUFFER_BYTES); // whatever the application sets for single changes
-        settings.put("transaction.timeout.ms", Math.toIntExact(longest.toMillis()));
+        settings.put("transaction.timeout.ms", Math.toIntExact(timeout.toMillis()));
         settings.put("delivery.timeout.ms", ATTEMPT_MILLIS);
         settings.put("request.timeout.ms", ATTEMPT_MILLIS / 2);
         settings.put("max.block.ms", ATTEMPT_MILLIS);
@@ -123,7 +125,7 @@ final class Clients implements AutoCloseable {
         return new KafkaProducer<>(with(settings));
     }
 
-    /** A consumer that is told what to read, and that notices when it is not there any more. */
+    /** Returns a consumer for manual assignment, which throws if its offset is out of range. */
     Consumer<byte[], byte[]> consumer(Map<String, ?> more) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("key.deserializer", ByteArrayDeserializer.class);
@@ -133,12 +135,12 @@ final class Clients implements AutoCloseable {
         settings.put("allow.auto.create.topics", false);
         settings.put("isolation.level", "read_committed");
         settings.put("max.poll.records", 5_000);
-        settings.put("default.api.timeout.ms", patienceMillis);
+        settings.put("default.api.timeout.ms", timeoutMillis);
         settings.putAll(more);
         return new KafkaConsumer<>(with(settings));
     }
 
-    /** Lends out a consumer for reading up to the end of a partition. */
+    /** Lends a pooled consumer for reading up to the end of a partition. */
     <R> R reading(Function<Consumer<byte[], byte[]>, R> use) {
         Consumer<byte[], byte[]> reader;
         synchronized (readers) {
@@ -147,19 +149,19 @@ final class Clients implements AutoCloseable {
         if (reader == null) {
             reader = consumer(Map.of("fetch.max.wait.ms", 10)); // a fetch at the end holds up the next one
         }
-        boolean isSound = false;
+        boolean isReusable = false;
         try {
             R result = use.apply(reader);
-            isSound = true;
+            isReusable = true;
             return result;
         } finally {
-            giveBack(reader, isSound);
+            release(reader, isReusable);
         }
     }
 
-    private void giveBack(Consumer<byte[], byte[]> reader, boolean isSound) {
+    private void release(Consumer<byte[], byte[]> reader, boolean isReusable) {
         synchronized (readers) {
-            if (isSound && !closed) {
+            if (isReusable && !closed) {
                 readers.add(reader);
                 return;
             }

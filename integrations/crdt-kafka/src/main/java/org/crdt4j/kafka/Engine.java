@@ -19,7 +19,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 
-/** The clients and threads of an instance: they begin and end together. */
+/** The clients and threads of an instance, which start and stop together. */
 final class Engine {
 
     private static final int RECEIPT_THREADS = 4;
@@ -29,8 +29,8 @@ final class Engine {
     final Shards shards;
     final Follower follower;
     final StateWriter stateWriter;
-    final Keeper keeper;
-    final Upkeep upkeep;
+    final Compactor compactor;
+    final Maintenance maintenance;
 
     private final KafkaObjectsBuilder builder;
     private final Admin admin;
@@ -38,13 +38,14 @@ final class Engine {
     private final ExecutorService listeners;
     private final List<Thread> threads;
 
-    /* Completes futures, and so runs code of the application. Its threads end by themselves. On two cores the common pool would start one for each task. */
+    /* Completes futures, and so runs application code. Its threads end when idle. On two cores the common pool would start a
+     * thread for each task. */
     final Executor receipts =
             new ForkJoinPool(RECEIPT_THREADS, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
 
-    Engine(KafkaObjectsBuilder builder, Layout layout, BiConsumer<Replica, Replica> replaced) {
+    Engine(KafkaObjectsBuilder builder, TopicLayout layout, BiConsumer<Replica, Replica> replaced) {
         this.builder = builder;
-        clients = new Clients(builder.properties, layout.patience());
+        clients = new Clients(builder.properties, layout.timeout());
         Deque<Runnable> undo = new ArrayDeque<>(List.of(clients::close));
         Optional<Duration> retention;
         try {
@@ -72,31 +73,31 @@ final class Engine {
                 layout,
                 producer,
                 partition -> open(layout.name() + "-" + partition),
-                ReplicaId.of(Layout.numberOf(builder.instance)),
-                this::wakeUpkeep,
+                ReplicaId.of(TopicLayout.hashOf(builder.instance)),
+                this::wakeMaintenance,
                 receipts);
         var limits = new Shards.Limits(builder.idle, builder.openShards, builder.openBytes);
         shards = new Shards(opener, layout, limits, this::followChanges, replaced);
         follower = new Follower(clients, layout, shards::all);
         stateWriter = new StateWriter(clients, layout, shards, admin);
-        keeper = new Keeper(
+        compactor = new Compactor(
                 clients,
                 layout,
                 stateWriter,
-                new Keeper.Rules(
+                new Compactor.Rules(
                         builder.statesAfter,
                         builder.statesEvery,
                         retention.orElse(builder.retention),
                         retention.isEmpty()),
                 builder.groupProtocol());
-        upkeep = new Upkeep(
+        maintenance = new Maintenance(
                 shards,
                 new BundleWriter(clients, layout.changes(), () -> layout.changes() + "." + opener.instance()),
                 builder.isNamed);
         threads = List.of(
                 thread(follower, layout.name() + "-follower"),
-                thread(keeper, layout.name() + "-keeper"),
-                thread(upkeep, layout.name() + "-upkeep"));
+                thread(compactor, layout.name() + "-keeper"),
+                thread(maintenance, layout.name() + "-upkeep"));
     }
 
     private static Thread thread(Runnable task, String name) {
@@ -107,7 +108,7 @@ final class Engine {
 
     private Replica open(String name) {
         Replica replica = builder.replica(name).open();
-        replica.listenerCalls().forPeersBy(listeners); // none of them holds up the changes of others
+        replica.listenerCalls().forPeersBy(listeners); // so that a listener cannot block incoming changes
         return replica;
     }
 
@@ -119,12 +120,12 @@ final class Engine {
         producer.close(Duration.ZERO);
     }
 
-    private void wakeUpkeep() {
-        upkeep.wake();
+    private void wakeMaintenance() {
+        maintenance.wake();
     }
 
     private void followChanges() {
-        follower.look();
+        follower.refreshAssignment();
     }
 
     void start() {
@@ -137,23 +138,23 @@ final class Engine {
                 open.size(),
                 shards.bytes(),
                 shards.opened.get(),
-                open.stream().mapToLong(shard -> shard.outlet().unconfirmed()).sum(),
-                open.stream().mapToLong(shard -> shard.intake.late()).sum(),
-                upkeep.bundles.get(),
+                open.stream().mapToLong(shard -> shard.outbox().unconfirmed()).sum(),
+                open.stream().mapToLong(shard -> shard.inbox.late()).sum(),
+                maintenance.bundles.get(),
                 stateWriter.written.get(),
-                keeper.failures.get(),
+                compactor.failures.get(),
                 follower.reloaded.get(),
                 follower.repaired.get(),
                 shards.displaced.get(),
-                keeper.overdue());
+                compactor.overdue());
     }
 
-    /** Ends everything; what is not confirmed by now never will be. */
+    /** Stops everything. Unconfirmed changes are never confirmed afterwards. */
     void stop() {
         boolean isInterrupted = Thread.interrupted(); // Kafka's clients would not close
         follower.close();
-        keeper.close();
-        upkeep.close();
+        compactor.close();
+        maintenance.close();
         shards.all().forEach(shard -> shard.end(Shards.closed()));
         closeProducer();
         for (Thread thread : threads) {

@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
-/** Hands the records of all open shards to them, as they come. Has a thread of its own. */
+/** Polls the partitions of all open shards and passes each record to its {@link Inbox}. Runs in its own thread. */
 final class Follower implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
@@ -29,7 +29,7 @@ final class Follower implements Runnable {
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Clients clients;
-    private final Layout layout;
+    private final TopicLayout layout;
     private final Supplier<List<Shard>> open;
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Shard> followed = new HashMap<>();
@@ -41,23 +41,23 @@ final class Follower implements Runnable {
     /* for tests, in which this thread sleeps for longer than changes are kept */
     volatile Runnable beforePoll = () -> {};
 
-    Follower(Clients clients, Layout layout, Supplier<List<Shard>> open) {
+    Follower(Clients clients, TopicLayout layout, Supplier<List<Shard>> open) {
         this.clients = clients;
         this.layout = layout;
         this.open = open;
-        /* so long may a shard wait that was just opened */
+        /* Bounds how long a newly opened shard waits for the current fetch. */
         this.consumer = clients.consumer(Map.of("fetch.max.wait.ms", 100));
     }
 
-    /** Looks which shards are open. */
-    void look() {
+    /** Makes the thread update its assignment to the open shards. */
+    void refreshAssignment() {
         changed.release();
         consumer.wakeup();
     }
 
     void close() {
         closed = true;
-        look();
+        refreshAssignment();
     }
 
     @Override
@@ -70,8 +70,8 @@ final class Follower implements Runnable {
                 } else {
                     follow();
                 }
-            } catch (WakeupException woken) { // to look again
-            } catch (RuntimeException failure) { // whatever it is: without this thread all shards stand still
+            } catch (WakeupException woken) { // to update the assignment
+            } catch (RuntimeException failure) { // this thread must survive, or all shards stall
                 LOGGER.log(
                         Level.WARNING,
                         "changes of " + layout.changes() + " cannot be read now, and are tried again",
@@ -82,13 +82,13 @@ final class Follower implements Runnable {
         consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
 
-    /* or a moment */
+    /* Waits at most one poll interval. */
     private void awaitChange() {
         try {
             if (changed.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
                 changed.drainPermits();
             }
-        } catch (InterruptedException interruption) { // this thread ends by being closed
+        } catch (InterruptedException interruption) { // only close() ends this thread
         }
     }
 
@@ -97,7 +97,7 @@ final class Follower implements Runnable {
             beforePoll.run();
             follow(consumer.poll(POLL));
         } catch (OffsetOutOfRangeException outside) {
-            outside.offsetOutOfRangePartitions().keySet().forEach(log -> findPlace(log, outside));
+            outside.offsetOutOfRangePartitions().keySet().forEach(log -> recoverPosition(log, outside));
         }
     }
 
@@ -110,77 +110,77 @@ final class Follower implements Runnable {
         consumer.assign(wanted.keySet());
         wanted.forEach((log, shard) -> {
             if (followed.get(log) != shard) {
-                seek(log, shard.intake);
+                seek(log, shard.inbox);
             }
         });
         followed.clear();
         followed.putAll(wanted);
     }
 
-    private void seek(TopicPartition log, Intake intake) {
-        int epoch = intake.epoch();
-        Optional<Integer> known = epoch < 0 ? Optional.empty() : Optional.of(epoch);
-        consumer.seek(log, new OffsetAndMetadata(intake.position(), known, ""));
+    private void seek(TopicPartition log, Inbox inbox) {
+        int leaderEpoch = inbox.leaderEpoch();
+        Optional<Integer> known = leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
+        consumer.seek(log, new OffsetAndMetadata(inbox.position(), known, ""));
     }
 
     private void follow(ConsumerRecords<byte[], byte[]> records) {
         Map<TopicPartition, OffsetAndMetadata> next = records.nextOffsets(); // also past aborted transactions
         boolean isTaken = false;
         try {
-            next.forEach((log, place) -> {
-                Intake intake = Objects.requireNonNull(followed.get(log)).intake;
-                records.records(log).forEach(intake::take);
-                intake.moveTo(Math.max(intake.position(), place.offset()));
+            next.forEach((log, target) -> {
+                Inbox inbox = Objects.requireNonNull(followed.get(log)).inbox;
+                records.records(log).forEach(inbox::take);
+                inbox.moveTo(Math.max(inbox.position(), target.offset()));
             });
             isTaken = true;
         } finally {
-            if (!isTaken) { // none may be passed over
-                next.keySet().forEach(log -> seek(log, Objects.requireNonNull(followed.get(log)).intake));
+            if (!isTaken) { // so that no record is skipped
+                next.keySet().forEach(log -> seek(log, Objects.requireNonNull(followed.get(log)).inbox));
             }
         }
         followed.values().forEach(this::retry);
     }
 
     private void retry(Shard shard) {
-        if (shard.intake.late() == 0) {
+        if (shard.inbox.late() == 0) {
             return;
         }
-        shard.intake.retryIfDue();
-        if (shard.intake.isStuck(STUCK_NANOS) && clients.reading(reader -> loadIfAhead(reader, shard))) {
+        shard.inbox.retryIfDue();
+        if (shard.inbox.isStuck(STUCK_NANOS) && clients.reading(reader -> loadIfAhead(reader, shard))) {
             reloaded.incrementAndGet();
-            shard.intake.retry();
+            shard.inbox.retry();
         }
     }
 
-    /* what a change waits for may be in the states alone */
+    /* The missing dependency of a change may exist only in the states. */
     private boolean loadIfAhead(Consumer<byte[], byte[]> consumer, Shard shard) {
         LogReader reader = new LogReader(consumer, layout, shard.partition);
         boolean isAhead =
                 !shard.replica.version().covers(reader.newestMarker().marker().version());
         if (isAhead) {
-            reader.load(shard.intake);
+            reader.load(shard.inbox);
         }
         return isAhead;
     }
 
-    /* Retention has passed this process while it slept, or the log has lost its end. What was changed here is still in the replica. */
-    private void findPlace(TopicPartition log, OffsetOutOfRangeException outside) {
+    /* Retention has deleted unread records, or the log was truncated. Local changes are still in the replica. */
+    private void recoverPosition(TopicPartition log, OffsetOutOfRangeException outside) {
         Shard shard = Objects.requireNonNull(followed.get(log));
-        Marker marker = clients.reading(reader -> new LogReader(reader, layout, shard.partition).load(shard.intake));
-        long place = LogReader.placeAfter(consumer, log, outside);
-        if (place < 0) {
-            shard.intake.begin(marker);
+        Marker marker = clients.reading(reader -> new LogReader(reader, layout, shard.partition).load(shard.inbox));
+        long target = LogReader.truncationOffset(consumer, log, outside);
+        if (target < 0) {
+            shard.inbox.begin(marker);
             reloaded.incrementAndGet();
         } else {
             LOGGER.log(
                     Level.WARNING,
                     "partition {0} has lost its end from {1} on: what this instance has of it is written again",
                     log,
-                    Long.toString(place));
-            shard.intake.goBack(place);
-            shard.outlet().repair(marker.version());
+                    Long.toString(target));
+            shard.inbox.rewind(target);
+            shard.outbox().repair(marker.version());
             repaired.incrementAndGet();
         }
-        seek(log, shard.intake);
+        seek(log, shard.inbox);
     }
 }

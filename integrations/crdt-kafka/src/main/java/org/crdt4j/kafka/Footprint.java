@@ -7,8 +7,8 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 
 /**
- * An upper bound of the encoded size of a shard: its size when it was last measured, plus all messages since. Changes often replace each other, so it is
- * measured again before it costs another shard its place. Thread-safe.
+ * An upper bound of the encoded size of a shard: the last measured size plus all messages since. Changes often overwrite each
+ * other, so the size is measured again before another shard is evicted. Thread-safe.
  */
 final class Footprint {
 
@@ -19,7 +19,7 @@ final class Footprint {
         bytes.addAndGet(messageBytes);
     }
 
-    /** Notes that all messages so far were states, so that measuring would gain little. */
+    /** Treats the bound as measured, because all messages so far were states. */
     void settle() {
         measured = bytes.get();
     }
@@ -29,9 +29,9 @@ final class Footprint {
     }
 
     /**
-     * Encodes the replica, but only if the bound has doubled: so the cost is constant for each change.
+     * Encodes the replica if the bound has doubled, so the amortized cost per change is constant.
      *
-     * @return the bound without the messages that were added meanwhile
+     * @return the bound, without messages that were added concurrently
      */
     synchronized long measure(Replica replica) {
         long before = bytes.get();

@@ -28,8 +28,8 @@ import org.crdt4j.replica.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects that are spread over shards, which Apache Kafka keeps and shares: for more data than one process can hold, and for a history that is there
- * without peers being online. Any number of processes read and change the same objects at the same time.
+ * Replicated objects that are sharded over Apache Kafka. Use them for more data than one process can hold, or for data that
+ * must be available while no peer is online. Any number of processes read and change the same objects concurrently.
  *
  * <pre>{@code
  * try (KafkaObjects objects = KafkaObjects.builder("shop", kafkaProperties).instance("till-1").open()) {
@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The handles are those of a {@link Replica}. A change is made in memory and returns at once; it is in the log a moment later, and {@link #confirm} says
- * when. A shard is opened when one of its objects is used first, which reads all of the shard, and is closed when it was not used for a while. Handles and
- * listeners outlive that; a listener keeps its shard open.
+ * when. The first use of an object loads its whole shard, which is closed again when it is idle. Handles stay valid;
+ * a listener keeps its shard open.
  *
  * <p>Thread-safe.
  */
@@ -49,7 +49,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /* the shards that a thread uses within confirm */
     private static final ThreadLocal<@Nullable Set<Shard>> USED = new ThreadLocal<>();
 
-    private final Layout layout;
+    private final TopicLayout layout;
     private final Engine engine;
     private final Shards shards;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -62,10 +62,10 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Prepares the objects of a name.
+     * Returns a builder.
      *
-     * @param name how the names of the topics begin: {@code NAME.changes} and {@code NAME.states}
-     * @param properties how to reach the brokers: {@code bootstrap.servers} and what they need to let this process in
+     * @param name the prefix of the topics {@code NAME.changes} and {@code NAME.states}
+     * @param properties the Kafka client settings: {@code bootstrap.servers} and any security settings
      * @return a builder
      */
     public static KafkaObjectsBuilder builder(String name, Properties properties) {
@@ -77,7 +77,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
     @Override
     protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
-        Shard shard = shards.take(layout.partitionOf(object));
+        Shard shard = shards.acquire(layout.partitionOf(object));
         try {
             return use.apply(shard.replica);
         } finally {
@@ -85,7 +85,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
             if (noted != null) {
                 noted.add(shard);
             }
-            shards.giveBack(shard);
+            shards.release(shard);
         }
     }
 
@@ -104,7 +104,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * The shard of an object, without opening it. Work on many objects is far faster if it is sorted by shard.
+     * Returns the shard of an object, without opening it. Work on many objects is far faster if it is sorted by shard.
      *
      * @param object the name of the object
      * @return the number of the shard, which is that of its partition
@@ -134,15 +134,15 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Makes changes, and says when they are in the log for certain: then they survive the end of this process.
+     * Makes changes and reports when they are durable in the log.
      *
      * <pre>{@code
      * objects.confirm(() -> objects.<String>set("cart/4711").add("milk")).join();
      * }</pre>
      *
      * @param changes changes objects by handles of this instance, on the thread that calls it
-     * @return completes when they are there, with all that was changed before on the same shards; with a {@link KafkaObjectsException} if they are lost, since
-     *     another process has the name of this instance
+     * @return a future that completes when these and all earlier changes of the same shards are durable; it fails with a
+     *     {@link KafkaObjectsException} if they are lost because another process has the name of this instance
      */
     public CompletableFuture<Void> confirm(Runnable changes) {
         Set<Shard> before = USED.get();
@@ -163,11 +163,11 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
     private static CompletableFuture<Void> all(List<Shard> changed) {
         return CompletableFuture.allOf(
-                changed.stream().map(shard -> shard.outlet().confirmation()).toArray(CompletableFuture<?>[]::new));
+                changed.stream().map(shard -> shard.outbox().confirmation()).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
-     * What this instance has seen of the shard of an object. Taken after a change, it is a token of it, which can travel as {@linkplain
+     * Returns this instance's version of an object's shard. Take it after a change and send it as {@linkplain
      * ShardVersions#toText text} to an instance that has to {@link #await} the change.
      *
      * @param object the name of the object
@@ -179,7 +179,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * What this instance has seen of all shards that are open here.
+     * Returns this instance's versions of all open shards.
      *
      * @return the version of each
      */
@@ -190,7 +190,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Waits until this instance has seen what another one had seen; what is read afterwards has all of it, or is later. Opens the shards.
+     * Waits until this instance has reached the versions of another one, so that later reads include those changes. Opens the shards.
      *
      * @param versions the {@link #version} of the other instance
      * @param timeout how long to wait
@@ -201,20 +201,20 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
         check(versions);
         for (Map.Entry<Integer, VersionVector> each : versions.versions().entrySet()) {
-            Shard shard = shards.take(each.getKey());
+            Shard shard = shards.acquire(each.getKey());
             try {
                 if (!shard.replica.await(each.getValue(), Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
                     return false;
                 }
             } finally {
-                shards.giveBack(shard);
+                shards.release(shard);
             }
         }
         return true;
     }
 
     /**
-     * As {@link #await}, without a thread that waits. Shards that are not open are opened before this method returns.
+     * Like {@link #await}, but does not block while it waits. Shards that are not open are opened before this method returns.
      *
      * @param versions the {@link #version} of the other instance
      * @param timeout how long to wait
@@ -230,11 +230,11 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> awaitAsync(int partition, VersionVector version, Duration timeout) {
-        Shard shard = shards.take(partition);
+        Shard shard = shards.acquire(partition);
         try {
-            return shard.replica.awaitAsync(version, timeout).whenComplete((seen, failure) -> shards.giveBack(shard));
+            return shard.replica.awaitAsync(version, timeout).whenComplete((seen, failure) -> shards.release(shard));
         } catch (RuntimeException failure) {
-            shards.giveBack(shard);
+            shards.release(shard);
             throw failure;
         }
     }
@@ -249,7 +249,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * The progress of the shards that other threads are opening now.
+     * Returns the progress of the shards that other threads are loading.
      *
      * @return how many objects have been read of how many; empty if no shard of more than a thousand objects is being read
      */
@@ -271,10 +271,10 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Waits until all changes of this instance are in the log, and ends it. Its handles refuse all use from then on. Closing twice does no harm.
+     * Waits until all changes of this instance are in the log, and closes it. Its handles throw from then on. Further calls do nothing.
      *
-     * @throws KafkaObjectsException if they are not there in time, since no broker answers: they are lost then. {@link KafkaObjectsBuilder#patience} says how
-     *     long it waits
+     * @throws KafkaObjectsException if no broker confirms the changes within the {@linkplain KafkaObjectsBuilder#patience timeout};
+     *     they may be lost then
      */
     @Override
     public void close() {
@@ -284,7 +284,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         shards.close();
         Exception cause = null;
         try {
-            all(valid()).get(layout.patience().toMillis(), TimeUnit.MILLISECONDS);
+            all(valid()).get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException late) {
             cause = late;
         } catch (InterruptedException interruption) {
@@ -294,7 +294,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
             engine.stop();
         }
         /* asked only now, since another thread may have been in the middle of a change */
-        if (!valid().stream().allMatch(shard -> shard.outlet().isConfirmed())) {
+        if (!valid().stream().allMatch(shard -> shard.outbox().isConfirmed())) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "no broker has confirmed the last changes of this instance, so they may be lost",
@@ -306,14 +306,14 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         return shards.all().stream().filter(shard -> !shard.isDisplaced()).toList();
     }
 
-    /** Ends it without waiting for anything, as if the process was killed; for tests. */
+    /** Stops without waiting, as if the process were killed; for tests. */
     void kill() {
         closed.set(true);
         shards.close();
         engine.stop();
     }
 
-    /** What does the work; for tests. */
+    /** Visible for tests. */
     Engine engine() {
         return engine;
     }

@@ -15,10 +15,10 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 
-/** Prepares {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
+/** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
 public final class KafkaObjectsBuilder {
 
-    /** Over how many shards objects are spread unless that is set. */
+    /** The default number of shards. */
     public static final int DEFAULT_SHARDS = 64;
 
     private static final Duration CENTURY = Duration.ofDays(36_500);
@@ -38,7 +38,7 @@ public final class KafkaObjectsBuilder {
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
     private int shards = DEFAULT_SHARDS;
     private UnaryOperator<String> together = object -> object;
-    private Duration patience = Duration.ofSeconds(30);
+    private Duration timeout = Duration.ofSeconds(30);
 
     KafkaObjectsBuilder(String name, Map<String, Object> properties) {
         if (!NAME.matcher(name).matches()) {
@@ -50,8 +50,8 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the name of this process: one that no other process has at the same time, and that is the same after a restart, such as that of a pod of a
-     * stateful set. Unless it is set, each start is a new instance, and every object that it changes keeps an entry of it.
+     * Sets the name of this process. It must be unique among running processes and stable across restarts, like the name of a
+     * pod in a StatefulSet. By default each start is a new instance, which adds an entry to every object that it changes.
      *
      * @param newInstance the name
      * @return this builder
@@ -74,7 +74,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Makes a type of your own known.
+     * Registers a CRDT type of your own.
      *
      * @param type the type
      * @return this builder
@@ -85,7 +85,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets more of the replica that each open shard is, for instance {@link ReplicaBuilder#retention}. Its identity and storage belong to the shard.
+     * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its identity and storage.
      *
      * @param configuration called for each shard that is opened
      * @return this builder
@@ -96,7 +96,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets over how many shards the objects are spread, 64 unless set. It can never be changed. A shard has to fit into memory whole.
+     * Sets the number of shards, 64 by default. It can never be changed. Each shard must fit into memory.
      *
      * @param newShards the number, at most that of the topics' partitions
      * @return this builder
@@ -107,14 +107,14 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets what objects share that are on the same shard, so that they can be changed by one update. It can never be changed. Unless set, each object is
-     * placed by itself.
+     * Sets the partitioning key. Objects with equal keys are on the same shard, so one update can change them together. It can
+     * never be changed. By default the key is the whole name.
      *
      * <pre>{@code
      * builder.together(object -> object.split("/")[1]); // "order/17/items" and "order/17/total"
      * }</pre>
      *
-     * @param newTogether gives the part of an object's name that decides
+     * @param newTogether returns the key for an object's name
      * @return this builder
      */
     public KafkaObjectsBuilder together(UnaryOperator<String> newTogether) {
@@ -123,7 +123,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets how many shards may be open at once, 1,000 unless set. The one that was not used for longest is closed when another one is opened.
+     * Sets how many shards may be open at once, 1,000 by default. Beyond that, the least recently used shard is closed.
      *
      * @param most the number
      * @return this builder
@@ -134,8 +134,8 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets how large the open shards may be together, a sixteenth of the maximum heap unless set. When they become larger, those that were not used for
-     * longest are closed. A single shard is opened whatever its size.
+     * Sets the maximum total size of the open shards, by default a sixteenth of the maximum heap. Beyond that, the least
+     * recently used shards are closed. A single shard is opened whatever its size.
      *
      * @param most the size of their encoded states; on the heap they take about eight times as much, and more if the codec compresses
      * @return this builder
@@ -149,7 +149,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets after how long without use a shard is closed, 5 minutes unless set.
+     * Sets the idle time after which a shard is closed, 5 minutes by default.
      *
      * @param newIdle the time
      * @return this builder
@@ -160,10 +160,11 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets when the states of a shard are written, from which others open it: after 20,000 changes, and after 15 minutes if there are any, unless set.
+     * Sets when the states of a shard are written, from which others load it. By default: after 20,000 changes, or after
+     * 15 minutes if there are any.
      *
      * @param changes the number of changes
-     * @param interval the time; much shorter than changes are kept
+     * @param interval should be much shorter than the {@linkplain #keepChanges retention}
      * @return this builder
      */
     public KafkaObjectsBuilder writeStates(long changes, Duration interval) {
@@ -177,7 +178,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets for how long changes are kept, 7 days unless set. Older ones are deleted once the states reflect them. If the topic of changes has a {@code
+     * Sets the retention of changes, 7 days by default. Older ones are deleted once the states cover them. If the topic of changes has a {@code
      * retention.ms} of its own, that applies instead.
      *
      * @param newRetention the time
@@ -189,13 +190,13 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets how long to wait for brokers before something is refused, 30 seconds unless set. Changes of open shards never wait for brokers.
+     * Sets the timeout for brokers, 30 seconds by default. Changes of open shards never wait for brokers.
      *
      * @param newPatience the time
      * @return this builder
      */
     public KafkaObjectsBuilder patience(Duration newPatience) {
-        patience = positive(newPatience, "patience");
+        timeout = positive(newPatience, "patience");
         return this;
     }
 
@@ -214,8 +215,8 @@ public final class KafkaObjectsBuilder {
         return number;
     }
 
-    Layout layout() {
-        return new Layout(name, shards, together, patience);
+    TopicLayout layout() {
+        return new TopicLayout(name, shards, together, timeout);
     }
 
     /* brokers before 4.0 know only the classic one */
@@ -230,7 +231,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Makes the topics if they are missing, and begins.
+     * Creates missing topics and starts the instance.
      *
      * @return the objects
      * @throws KafkaObjectsException if no broker answers in time, or the topics would lose data; the message says what to do

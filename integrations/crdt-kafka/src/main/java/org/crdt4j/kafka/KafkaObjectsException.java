@@ -3,7 +3,7 @@ package org.crdt4j.kafka;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something is wrong with the brokers, the topics, or the name of an instance. The message says what to do about it. */
+/** Reports a problem with the brokers, the topics, or the name of an instance. The message says what to do. */
 public final class KafkaObjectsException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class KafkaObjectsException extends RuntimeException {
         /** A topic lacks partitions, or has settings with which data would be lost. */
         WRONG_TOPIC,
 
-        /** Changes have left the topic that no states reflect. */
+        /** Changes were deleted from the topic before any states covered them. */
         DATA_MISSING,
 
         /** Another process has opened a shard under the name of this instance; changes that were not confirmed by then are lost. */

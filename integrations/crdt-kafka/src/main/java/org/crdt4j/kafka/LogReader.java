@@ -16,55 +16,50 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the two logs of a shard from where a newcomer has to begin. Belongs to one thread. */
+/** Loads a shard: finds the last marker, then reads the states and the changes after them. Not thread-safe. */
 final class LogReader {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /* the last marker is among the last records; if a long increment was being written when its writer died, further back */
+    /* The last marker is among the last records, unless a writer died during a long increment. */
     private static final int FIRST_WINDOW = 4;
-    private static final int WIDER = 32;
+    private static final int WINDOW_GROWTH = 32;
 
     private final Consumer<byte[], byte[]> consumer;
     private final TopicPartition changes;
     private final TopicPartition states;
     private final int shards;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Runnable beforePoll;
     private long waitedNanos;
 
     /* a marker that was written before there were states */
-    private @Nullable Place beginning;
+    private @Nullable StoredMarker beginning;
 
-    LogReader(Consumer<byte[], byte[]> consumer, Layout layout, int partition) {
+    LogReader(Consumer<byte[], byte[]> consumer, TopicLayout layout, int partition) {
         this(consumer, layout, partition, () -> {});
     }
 
-    LogReader(Consumer<byte[], byte[]> consumer, Layout layout, int partition, Runnable beforePoll) {
+    LogReader(Consumer<byte[], byte[]> consumer, TopicLayout layout, int partition, Runnable beforePoll) {
         this.beforePoll = beforePoll;
         this.consumer = consumer;
         this.changes = new TopicPartition(layout.changes(), partition);
         this.states = new TopicPartition(layout.states(), partition);
         this.shards = layout.shards();
-        this.patienceNanos = layout.patience().toNanos();
+        this.timeoutNanos = layout.timeout().toNanos();
     }
 
-    /**
-     * The last marker.
-     *
-     * @param offset where it is; -1 if there is none yet
-     * @param marker what it says
-     */
-    record Place(long offset, Marker marker) {}
+    /** A marker and its offset, which is -1 if none was written yet. */
+    record StoredMarker(long offset, Marker marker) {}
 
-    /* Both logs stay assigned: whenever a topic is new to a consumer it asks for metadata, and that at most every 100 ms. */
-    private void read(TopicPartition from, long offset, int epoch) {
+    /* Both topics stay assigned: a new topic makes a consumer request metadata, which it does at most every 100 ms. */
+    private void read(TopicPartition from, long offset, int leaderEpoch) {
         List<TopicPartition> both = List.of(states, changes);
         consumer.assign(both);
         for (TopicPartition each : both) {
             if (each.equals(from)) {
                 consumer.resume(List.of(each));
-                Optional<Integer> known = epoch < 0 ? Optional.empty() : Optional.of(epoch);
+                Optional<Integer> known = leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
                 consumer.seek(each, new OffsetAndMetadata(offset, known, ""));
             } else {
                 consumer.pause(List.of(each));
@@ -78,18 +73,18 @@ final class LogReader {
         long start = System.nanoTime();
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
         waitedNanos = records.isEmpty() ? waitedNanos + System.nanoTime() - start : 0;
-        if (waitedNanos > patienceNanos) {
+        if (waitedNanos > timeoutNanos) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "partition " + changes.partition() + " of " + changes.topic()
-                            + " cannot be read: no broker has answered for " + patienceNanos / 1_000_000_000
+                            + " cannot be read: no broker has answered for " + timeoutNanos / 1_000_000_000
                             + " s. Check that the brokers run and that this process may read the topics");
         }
         return records;
     }
 
-    /** The last marker; one of an empty shard if all changes are still there. */
-    Place newestMarker() {
+    /** Returns the last marker, or that of an empty shard if there is none and no change was deleted. */
+    StoredMarker newestMarker() {
         while (true) {
             try {
                 return searchMarker();
@@ -98,15 +93,15 @@ final class LogReader {
         }
     }
 
-    private Place searchMarker() {
+    private StoredMarker searchMarker() {
         read(states, 0, -1);
         Map<TopicPartition, Long> begins = consumer.beginningOffsets(List.of(states, changes));
         long begin = Objects.requireNonNull(begins.get(states));
         long firstChange = Objects.requireNonNull(begins.get(changes));
         long end = end(consumer, states);
-        for (long window = FIRST_WINDOW; ; window *= WIDER) {
+        for (long window = FIRST_WINDOW; ; window *= WINDOW_GROWTH) {
             long start = Math.max(begin, end - window);
-            Place best = newestMarker(start, end, begin, firstChange);
+            StoredMarker best = newestMarker(start, end, begin, firstChange);
             if (best != null) {
                 return best;
             }
@@ -118,25 +113,25 @@ final class LogReader {
                                     + changes.topic() + ", and no states reflect them. Put the topic "
                                     + states.topic() + " back from a backup; a longer retention gives more time");
                 }
-                Place first = beginning;
-                return first == null ? new Place(-1, Marker.none(shards)) : first;
+                StoredMarker first = beginning;
+                return first == null ? new StoredMarker(-1, Marker.none(shards)) : first;
             }
         }
     }
 
-    private @Nullable Place newestMarker(long start, long end, long begin, long firstChange) {
+    private @Nullable StoredMarker newestMarker(long start, long end, long begin, long firstChange) {
         consumer.seek(states, start);
-        Place best = null;
+        StoredMarker best = null;
         while (consumer.position(states) < end) {
             for (ConsumerRecord<byte[], byte[]> record : poll()) {
                 if (record.key() != null && record.offset() < end) {
                     Marker marker = Marker.parse(record.value());
                     checkShards(marker);
-                    Place place = new Place(record.offset(), marker);
+                    StoredMarker stored = new StoredMarker(record.offset(), marker);
                     if (!marker.hasStates()) {
-                        beginning = place;
+                        beginning = stored;
                     } else if (marker.next() >= firstChange && marker.base() >= begin) {
-                        best = place;
+                        best = stored;
                     }
                 }
             }
@@ -153,78 +148,82 @@ final class LogReader {
         }
     }
 
-    /** Joins the newest states into a replica, which may hold something already; returns their marker. */
-    Marker load(Intake intake) {
+    /** Joins the newest states into a replica, which need not be empty, and returns their marker. */
+    Marker load(Inbox inbox) {
         while (true) {
             try {
-                return loadOnce(intake);
+                return loadOnce(inbox);
             } catch (OffsetOutOfRangeException replaced) { // while it was read; joining twice does no harm
             }
         }
     }
 
-    private Marker loadOnce(Intake intake) {
-        Place place = newestMarker();
-        if (place.marker.hasStates()) {
-            read(states, place.marker.base(), -1);
+    private Marker loadOnce(Inbox inbox) {
+        StoredMarker stored = newestMarker();
+        if (stored.marker.hasStates()) {
+            read(states, stored.marker.base(), -1);
             OpenBundles bundles = new OpenBundles();
-            while (consumer.position(states) < place.offset) {
+            while (consumer.position(states) < stored.offset) {
                 for (ConsumerRecord<byte[], byte[]> record : poll()) {
                     Bundle bundle = Bundle.of(record.headers());
-                    if (record.offset() < place.offset && bundle != null) {
+                    if (record.offset() < stored.offset && bundle != null) {
                         byte[] message = bundles.take(record, bundle, true).message();
                         if (message != null) {
-                            intake.takeState(message);
+                            inbox.takeState(message);
                         }
                     }
                 }
             }
         }
-        return place.marker;
+        return stored.marker;
     }
 
-    /** Reads changes until all before an offset are taken, and no bundle is open. Returns whether the log has lost its end since the states were made. */
-    boolean readChanges(Intake intake, long until) {
-        boolean hasLostEnd = false;
-        read(changes, intake.position(), intake.epoch());
-        boolean isChecked = intake.position() < until; // by the first poll
-        while (!isChecked || intake.position() < until || intake.hasOpenBundles()) {
+    /**
+     * Reads changes up to an offset and until no bundle is open. Returns whether the log was truncated since the states were
+     * written.
+     */
+    boolean readChanges(Inbox inbox, long until) {
+        boolean isTruncated = false;
+        read(changes, inbox.position(), inbox.leaderEpoch());
+        boolean isChecked = inbox.position() < until; // by the first poll
+        while (!isChecked || inbox.position() < until || inbox.hasOpenBundles()) {
             try {
                 if (isChecked) {
-                    poll().forEach(intake::take);
-                    intake.moveTo(Math.max(intake.position(), consumer.position(changes)));
+                    poll().forEach(inbox::take);
+                    inbox.moveTo(Math.max(inbox.position(), consumer.position(changes)));
                 } else {
                     isChecked = true;
                     checkPosition();
                 }
             } catch (OffsetOutOfRangeException outside) {
-                long place = placeAfter(consumer, changes, outside);
-                if (place < 0) {
+                long truncatedAt = truncationOffset(consumer, changes, outside);
+                if (truncatedAt < 0) {
                     throw outside;
                 }
-                hasLostEnd = true;
-                intake.goBack(place);
-                read(changes, place, -1);
+                isTruncated = true;
+                inbox.rewind(truncatedAt);
+                read(changes, truncatedAt, -1);
             }
         }
-        return hasLostEnd;
+        return isTruncated;
     }
 
-    /* A marker may stand beyond the end of a log that has lost its end; what was written there since then would be passed over. */
+    /* A marker may point beyond the end of a truncated log; records written there later would be skipped. */
     private void checkPosition() {
-        long position = consumer.position(changes); // has the broker compare the leader epoch
+        long position = consumer.position(changes); // makes the broker validate the leader epoch
         if (position > end(consumer, changes)) {
             throw new OffsetOutOfRangeException(Map.of(changes, position));
         }
     }
 
-    /** Where the next record will be; before that, transactions that are open. */
+    /** Returns the last stable offset: the end of the log, or the start of the first open transaction. */
     static long end(Consumer<byte[], byte[]> consumer, TopicPartition log) {
         return Objects.requireNonNull(consumer.endOffsets(List.of(log)).get(log));
     }
 
-    /** Where a log goes on that has lost its end; -1 if it has lost its beginning. */
-    static long placeAfter(Consumer<byte[], byte[]> consumer, TopicPartition log, OffsetOutOfRangeException outside) {
+    /** Returns the offset at which a log was truncated, or -1 if its beginning was deleted instead. */
+    static long truncationOffset(
+            Consumer<byte[], byte[]> consumer, TopicPartition log, OffsetOutOfRangeException outside) {
         if (outside instanceof LogTruncationException truncation) {
             OffsetAndMetadata divergent = truncation.divergentOffsets().get(log);
             if (divergent != null) {

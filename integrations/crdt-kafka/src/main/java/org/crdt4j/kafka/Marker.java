@@ -11,25 +11,26 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 
 /**
- * Says what the states of a shard are worth: those from the base up to the marker, joined in their order, reflect all changes before an offset.
+ * The offset up to which the stored states are complete: the states from the base to this marker, joined in order, cover all
+ * changes before {@code next}.
  *
- * @param shards over how many shards the objects are spread
- * @param next the offset of the first change that may not be reflected
- * @param epoch the leader epoch of the last change before it, by which a broker knows whether the log has lost its end since; -1 if there was none
- * @param lives the newest life of each identity there
- * @param base where the last whole state begins in the topic of states; -1 if there are no states yet
+ * @param shards the number of shards
+ * @param next the offset of the first change that may not be covered
+ * @param leaderEpoch of the last covered change, by which a broker detects truncation; -1 if there is none
+ * @param epochIds the current {@link Epoch} of each identity at that offset
+ * @param base the offset of the last full state in the topic of states; -1 if there is none
  * @param baseBytes its size
- * @param laterBytes the size of the increments after it
- * @param version what a replica that has joined all of it has seen
+ * @param incrementBytes the size of the increments after it
+ * @param version the version of a replica that has joined all these states
  */
 record Marker(
         int shards,
         long next,
-        int epoch,
-        Map<ReplicaId, Integer> lives,
+        int leaderEpoch,
+        Map<ReplicaId, Integer> epochIds,
         long base,
         long baseBytes,
-        long laterBytes,
+        long incrementBytes,
         VersionVector version) {
 
     private static final int FORMAT = 1;
@@ -40,15 +41,15 @@ record Marker(
             out.writeCount(FORMAT);
             out.writeCount(marker.shards);
             out.writeCount(marker.next);
-            out.writeCount(marker.epoch + 1L);
-            out.writeSize(marker.lives.size());
-            marker.lives.forEach((identity, life) -> {
+            out.writeCount(marker.leaderEpoch + 1L);
+            out.writeSize(marker.epochIds.size());
+            marker.epochIds.forEach((identity, epochId) -> {
                 out.writeReplica(identity);
-                out.writeCount(life);
+                out.writeCount(epochId);
             });
             out.writeCount(marker.base + 1);
             out.writeCount(marker.baseBytes);
-            out.writeCount(marker.laterBytes);
+            out.writeCount(marker.incrementBytes);
             WireFormat.versionVector().write(marker.version, out);
         }
 
@@ -60,16 +61,16 @@ record Marker(
             }
             int shards = Math.toIntExact(in.readCount());
             long next = in.readCount();
-            int epoch = Math.toIntExact(in.readCount()) - 1;
-            Map<ReplicaId, Integer> lives = new HashMap<>();
+            int leaderEpoch = Math.toIntExact(in.readCount()) - 1;
+            Map<ReplicaId, Integer> epochIds = new HashMap<>();
             for (int left = in.readSize(); left > 0; left--) {
-                lives.put(in.readReplica(), Math.toIntExact(in.readCount()));
+                epochIds.put(in.readReplica(), Math.toIntExact(in.readCount()));
             }
             return new Marker(
                     shards,
                     next,
-                    epoch,
-                    lives,
+                    leaderEpoch,
+                    epochIds,
                     in.readCount() - 1,
                     in.readCount(),
                     in.readCount(),
@@ -77,7 +78,7 @@ record Marker(
         }
     };
 
-    /** Before anything was written. */
+    /** Returns the marker of a shard without states. */
     static Marker none(int shards) {
         return new Marker(shards, 0, -1, Map.of(), -1, 0, 0, VersionVector.empty());
     }
@@ -86,9 +87,9 @@ record Marker(
         return base >= 0;
     }
 
-    /** Whether the increments outweigh the whole state, so that reading them takes more than twice as long. */
-    boolean isOutweighed() {
-        return laterBytes > baseBytes;
+    /** Returns whether the increments are larger than the base, which more than doubles the time to load. */
+    boolean needsNewBase() {
+        return incrementBytes > baseBytes;
     }
 
     byte[] toBytes() {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Bundles of which some records have been read, and others not. Not thread-safe. */
+/** Reassembles bundles that are partly read. Not thread-safe. */
 final class OpenBundles {
 
     private final Map<Long, Open> open = new HashMap<>();
@@ -15,48 +15,48 @@ final class OpenBundles {
     private static final class Open {
 
         final long offset;
-        final boolean counts;
-        final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+        final boolean isValid;
+        final ByteArrayOutputStream partial = new ByteArrayOutputStream();
 
-        Open(long offset, boolean counts) {
+        Open(long offset, boolean isValid) {
             this.offset = offset;
-            this.counts = counts;
+            this.isValid = isValid;
         }
     }
 
     /**
-     * A record of a bundle.
+     * The result of one record of a bundle.
      *
-     * @param counts whether the bundle counts, which was decided at its first record
-     * @param message the message that the record completes; null if it goes on
+     * @param isValid whether the bundle is not fenced, as decided at its first record
+     * @param message the message that the record completes; null if it continues
      */
     @SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
-    record Taken(boolean counts, byte @Nullable [] message) {}
+    record Taken(boolean isValid, byte @Nullable [] message) {}
 
-    /** Takes a record; one of a bundle whose beginning was not read does not count: the states have it. */
-    Taken take(ConsumerRecord<byte[], byte[]> record, Bundle place, boolean isValid) {
-        if (place.isFirst()) {
-            open.put(place.id(), new Open(record.offset(), isValid));
+    /** Adds a record. A bundle whose first record was not read is ignored, since the states cover it. */
+    Taken take(ConsumerRecord<byte[], byte[]> record, Bundle header, boolean isValid) {
+        if (header.isFirst()) {
+            open.put(header.id(), new Open(record.offset(), isValid));
         }
-        Open bundle = open.get(place.id());
+        Open bundle = open.get(header.id());
         if (bundle == null) {
             return new Taken(false, null);
         }
-        if (place.isLast()) {
-            open.remove(place.id());
+        if (header.isLast()) {
+            open.remove(header.id());
         }
         byte[] part = record.value();
-        if (place.isContinued()) {
-            bundle.begun.writeBytes(part);
-            return new Taken(bundle.counts, null);
+        if (header.isContinued()) {
+            bundle.partial.writeBytes(part);
+            return new Taken(bundle.isValid, null);
         }
-        if (bundle.begun.size() == 0) {
-            return new Taken(bundle.counts, part);
+        if (bundle.partial.size() == 0) {
+            return new Taken(bundle.isValid, part);
         }
-        bundle.begun.writeBytes(part);
-        byte[] message = bundle.begun.toByteArray();
-        bundle.begun.reset();
-        return new Taken(bundle.counts, message);
+        bundle.partial.writeBytes(part);
+        byte[] message = bundle.partial.toByteArray();
+        bundle.partial.reset();
+        return new Taken(bundle.isValid, message);
     }
 
     void clear() {
@@ -67,7 +67,7 @@ final class OpenBundles {
         return open.isEmpty();
     }
 
-    /** Where the first of them begins, or the given offset. */
+    /** Returns the offset of the first open bundle, or the argument if there is none. */
     long first(long otherwise) {
         return open.values().stream().mapToLong(bundle -> bundle.offset).min().orElse(otherwise);
     }

@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive changes of one writer in one record, each after its length in two bytes. A record costs Kafka's clients about as much time as a change costs a
- * replica. Not thread-safe.
+ * Consecutive changes of one writer in one record, each prefixed by its length in two bytes. A
+ * record costs Kafka's clients about as much as a change costs a replica. Not thread-safe.
  */
 final class Pack {
 
     /** Fits into a batch of the producer's default size. */
-    static final int MOST_BYTES = 15_000;
+    static final int MAX_BYTES = 15_000;
 
     private @Nullable ByteBuffer bytes;
     private long last;
@@ -24,30 +24,30 @@ final class Pack {
     }
 
     boolean hasRoomFor(byte[] message) {
-        return Short.BYTES + message.length <= (bytes == null ? MOST_BYTES : bytes.remaining());
+        return Short.BYTES + message.length <= (bytes == null ? MAX_BYTES : bytes.remaining());
     }
 
     void add(byte[] message, long event) {
         if (bytes == null) {
-            bytes = ByteBuffer.allocate(MOST_BYTES);
+            bytes = ByteBuffer.allocate(MAX_BYTES);
         }
         bytes.putShort((short) message.length).put(message);
         last = event;
     }
 
-    /** The last number of the last change. */
+    /** Returns the last event number of the last change. */
     long last() {
         return last;
     }
 
-    /** Empties it, and returns the value of its record. */
+    /** Empties the pack and returns the value of its record. */
     byte[] take() {
         byte[] value = bytes == null ? new byte[0] : Arrays.copyOf(bytes.array(), bytes.position());
         bytes = null;
         return value;
     }
 
-    /** The messages in the value of a record; null if it is no pack. */
+    /** Returns the messages in a record's value, or null if it is malformed. */
     static @Nullable List<byte[]> split(byte[] value) {
         List<byte[]> messages = new ArrayList<>();
         ByteBuffer rest = ByteBuffer.wrap(value);

@@ -7,21 +7,21 @@ import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** An open shard: a replica that follows a partition of the topic of changes, and whose changes go there. */
-final class Shard implements Intake.Own {
+/** An open shard: a replica that reads and writes one partition of the topic of changes. */
+final class Shard implements Inbox.Own {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
 
     final int partition;
     final Replica replica;
-    final Intake intake;
+    final Inbox inbox;
     final Footprint footprint = new Footprint();
 
     private final Runnable wakeWriter;
-    private volatile @Nullable Outlet outlet;
+    private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
 
-    /* Written under the shard's lock in Shards: how many threads use it now, and when the application last did. */
+    /* Written under the shard's lock in Shards: the reference count, and the time of the application's last use. */
     int users;
     volatile long usedAt = System.nanoTime();
 
@@ -29,20 +29,20 @@ final class Shard implements Intake.Own {
         this.partition = partition;
         this.replica = replica;
         this.wakeWriter = wakeWriter;
-        this.intake = new Intake(partition, replica, footprint, this);
+        this.inbox = new Inbox(partition, replica, footprint, this);
     }
 
-    /** Has changes written to the log from now on. */
-    void begin(Outlet opened) {
-        outlet = opened;
+    /** Starts writing local changes to the log. */
+    void begin(Outbox opened) {
+        outbox = opened;
         replica.onLocalEvent(event -> {
             footprint.add(event.message().length);
             opened.take(event);
         });
     }
 
-    Outlet outlet() {
-        Outlet present = outlet;
+    Outbox outbox() {
+        Outbox present = outbox;
         if (present == null) {
             throw new IllegalStateException("partition " + partition + " is still being opened");
         }
@@ -51,7 +51,7 @@ final class Shard implements Intake.Own {
 
     @Override
     public void readBack(long event, boolean isBundle) {
-        Outlet present = outlet;
+        Outbox present = outbox;
         if (present != null) {
             present.readBack(event, isBundle);
         }
@@ -59,7 +59,7 @@ final class Shard implements Intake.Own {
 
     @Override
     public void skipped() {
-        Outlet present = outlet;
+        Outbox present = outbox;
         if (present != null && present.unconfirmed() > 0) {
             present.fallBehind();
         }
@@ -78,15 +78,15 @@ final class Shard implements Intake.Own {
         wakeWriter.run();
     }
 
-    /** Whether another process has taken over the identity, so that nothing counts any more that is changed here. */
+    /** Returns whether another process has taken over the identity, so that all further local changes are fenced. */
     boolean isDisplaced() {
         return displaced;
     }
 
-    /** Ends it: nothing more is taken, and what is not confirmed by now never will be. */
+    /** Stops reading and writing, and fails all pending confirmations. */
     void end(RuntimeException reason) {
-        intake.stop();
-        Outlet present = outlet;
+        inbox.stop();
+        Outbox present = outbox;
         if (present != null) {
             present.end(reason);
         }

@@ -15,13 +15,13 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 
-/** Opens shards: reads what there is, and goes on under the identity of this instance. Thread-safe. */
+/** Opens shards: loads the stored data and begins an epoch under the identity of this instance. Thread-safe. */
 final class ShardOpener {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final Clients clients;
-    private final Layout layout;
+    private final TopicLayout layout;
     private final Producer<byte[], byte[]> producer;
     private final IntFunction<Replica> replicas;
     private volatile ReplicaId instance;
@@ -30,7 +30,7 @@ final class ShardOpener {
 
     ShardOpener(
             Clients clients,
-            Layout layout,
+            TopicLayout layout,
             Producer<byte[], byte[]> producer,
             IntFunction<Replica> replicas,
             ReplicaId instance,
@@ -45,25 +45,25 @@ final class ShardOpener {
         this.wakeWriter = wakeWriter;
     }
 
-    /** The identity under which this process acts. */
+    /** Returns the identity under which this process writes. */
     ReplicaId instance() {
         return instance;
     }
 
-    /** Notes that another process acts under an identity: this one takes another, and leaves that one alone from then on. */
+    /** Gives up an identity that another process has taken over, and switches to a random one. */
     synchronized void leave(ReplicaId identity) {
         if (identity.equals(instance)) {
             instance = ReplicaId.random();
         }
     }
 
-    /** Opens a shard. The consumer gets it before each step of reading, and can hold up or end the reading. */
-    Shard open(int partition, Consumer<Shard> growing) {
+    /** Opens a shard. The callback runs before each poll, and can delay or abort the loading. */
+    Shard open(int partition, Consumer<Shard> beforePoll) {
         Replica replica = replicas.apply(partition);
         boolean opened = false;
         try {
             Shard shard = new Shard(partition, replica, wakeWriter);
-            open(shard, () -> growing.accept(shard));
+            open(shard, () -> beforePoll.accept(shard));
             opened = true;
             return shard;
         } catch (KafkaException failure) {
@@ -79,47 +79,47 @@ final class ShardOpener {
         }
     }
 
-    /* returns the version of the states if the log has lost its end since they were written */
-    private Optional<VersionVector> read(LogReader reader, Shard shard, Birth birth) {
+    /* Returns the version of the states if the log was truncated since they were written. */
+    private Optional<VersionVector> read(LogReader reader, Shard shard, Epoch epoch) {
         while (true) {
-            Marker marker = reader.load(shard.intake);
+            Marker marker = reader.load(shard.inbox);
             shard.footprint.settle();
-            shard.intake.begin(marker);
+            shard.inbox.begin(marker);
             try {
-                boolean hasLostEnd = reader.readChanges(shard.intake, birth.offset() + 1);
-                return hasLostEnd ? Optional.of(marker.version()) : Optional.empty();
-            } catch (OffsetOutOfRangeException deleted) { // newer states reflect these changes
+                boolean isTruncated = reader.readChanges(shard.inbox, epoch.offset() + 1);
+                return isTruncated ? Optional.of(marker.version()) : Optional.empty();
+            } catch (OffsetOutOfRangeException deleted) { // newer states cover these changes
             }
         }
     }
 
-    private void open(Shard shard, Runnable growing) {
+    private void open(Shard shard, Runnable beforePoll) {
         Replica replica = shard.replica;
-        Intake intake = shard.intake;
-        Birth birth = bear(shard.partition, instance);
-        Optional<VersionVector> lostSince = clients.reading(
-                consumer -> read(new LogReader(consumer, layout, shard.partition, growing), shard, birth));
-        growing.run();
-        /* All that was made under the identity has been read: what its earlier lives write after the birth is void. If something of it could not be
-         * taken, may have been lost with the end of the log, or another process was faster, a new identity is as good. */
-        Birth valid = birth;
-        if (lostSince.isPresent()
-                || !intake.isComplete()
-                || !intake.isNewest(birth)
-                || !replica.succession().resume(birth.identity(), birth.life())) {
-            valid = bear(shard.partition, replica.id());
+        Inbox inbox = shard.inbox;
+        Epoch epoch = beginEpoch(shard.partition, instance);
+        Optional<VersionVector> truncatedSince = clients.reading(
+                consumer -> read(new LogReader(consumer, layout, shard.partition, beforePoll), shard, epoch));
+        beforePoll.run();
+        /* Everything written under the identity has been read, and later writes of its earlier epochs are fenced. A new identity
+         * is needed if a change was not applied or may have been truncated, or if another process began a newer epoch. */
+        Epoch valid = epoch;
+        if (truncatedSince.isPresent()
+                || !inbox.isComplete()
+                || !inbox.isNewest(epoch)
+                || !replica.succession().resume(epoch.identity(), epoch.id())) {
+            valid = beginEpoch(shard.partition, replica.id());
         }
-        intake.actAs(valid);
-        Outlet outlet =
-                new Outlet(shard.partition, layout.changes(), producer, replica, valid.life(), wakeWriter, receipts);
-        shard.begin(outlet);
-        lostSince.ifPresent(outlet::repair);
+        inbox.setEpoch(valid);
+        Outbox outbox =
+                new Outbox(shard.partition, layout.changes(), producer, replica, valid.id(), wakeWriter, receipts);
+        shard.begin(outbox);
+        truncatedSince.ifPresent(outbox::repair);
     }
 
-    /* returns when the birth is in the log */
-    private Birth bear(int partition, ReplicaId identity) {
-        int life = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
-        var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofBirth(identity, life), NOTHING);
-        return new Birth(clients.write(producer, record), identity, life);
+    /* Returns when the epoch record is in the log. */
+    private Epoch beginEpoch(int partition, ReplicaId identity) {
+        int epochId = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+        var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofEpoch(identity, epochId), EMPTY);
+        return new Epoch(clients.write(producer, record), identity, epochId);
     }
 }

@@ -8,23 +8,18 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 
 /**
- * What an instance has seen of some shards: a token of changes, which can travel as text to another instance that has to {@linkplain KafkaObjects#await
- * await} them.
+ * The versions of some shards. Send it as text to another instance, which can {@linkplain KafkaObjects#await await} the changes.
  *
  * @param versions the version of each shard, by its number
  */
 public record ShardVersions(Map<Integer, VersionVector> versions) {
 
-    /**
-     * Keeps a copy.
-     *
-     * @param versions the version of each shard, by its number
-     */
+    /** Copies the map. */
     public ShardVersions {
         versions = Map.copyOf(versions);
     }
 
-    /** {@return the text for {@link #parse}: letters, digits and punctuation that a header of HTTP can have} */
+    /** {@return the text for {@link #parse}, which is valid in an HTTP header} */
     public String toText() {
         return new TreeMap<>(versions)
                 .entrySet().stream()
@@ -33,11 +28,9 @@ public record ShardVersions(Map<Integer, VersionVector> versions) {
     }
 
     /**
-     * Reads what {@link #toText} has written.
+     * Parses the result of {@link #toText}.
      *
-     * @param text the text
-     * @return the versions
-     * @throws CorruptDataException if it is something else
+     * @throws CorruptDataException if the text is malformed
      */
     public static ShardVersions parse(String text) {
         Map<Integer, VersionVector> versions = new TreeMap<>();
@@ -46,7 +39,7 @@ public record ShardVersions(Map<Integer, VersionVector> versions) {
             try {
                 int shard = Integer.parseInt(each.substring(0, Math.max(0, colon)));
                 versions.put(shard, VersionVector.parse(each.substring(colon + 1)));
-            } catch (NumberFormatException nonsense) {
+            } catch (NumberFormatException malformed) {
                 throw new CorruptDataException("not the versions of shards: '" + each + "'");
             }
         }

@@ -22,7 +22,9 @@ import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
 
-/** The open shards: opened by their first use, and closed after a while without use, or when others need the room. Thread-safe. */
+/**
+ * The cache of open shards. A shard is opened on first use, and evicted when it is idle or least recently used. Thread-safe.
+ */
 final class Shards {
 
     private static final long WAIT_MILLIS = 20;
@@ -30,25 +32,25 @@ final class Shards {
     private static final long DRAIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * What may be open.
+     * The limits of the cache.
      *
-     * @param idle after how long without use a shard is closed
-     * @param shards how many may be open
-     * @param bytes how large they may be together, see {@link Footprint}
+     * @param idle the time without use after which a shard is closed
+     * @param shards the maximum number of open shards
+     * @param bytes their maximum total size, see {@link Footprint}
      */
     record Limits(Duration idle, int shards, long bytes) {}
 
     private final ShardOpener opener;
     private final Limits limits;
-    private final Semaphore room;
-    private final ReentrantLock[] doors;
+    private final Semaphore permits;
+    private final ReentrantLock[] locks;
 
-    /* how many listeners keep a shard open; guarded by its door */
-    private final int[] kept;
+    /* how many listeners pin each shard; guarded by its lock */
+    private final int[] pins;
 
     private final Map<Integer, Shard> open = new ConcurrentHashMap<>();
 
-    /* those that are being read, the oldest first */
+    /* the shards that are being loaded, oldest first */
     private final CopyOnWriteArrayList<Shard> opening = new CopyOnWriteArrayList<>();
 
     private volatile long drainAt = System.nanoTime();
@@ -59,29 +61,34 @@ final class Shards {
     final AtomicLong displaced = new AtomicLong();
 
     /* both are set by tests */
-    volatile long patienceNanos;
+    volatile long timeoutNanos;
     volatile Consumer<Shard> beforeReading = shard -> {};
 
-    Shards(ShardOpener opener, Layout layout, Limits limits, Runnable changed, BiConsumer<Replica, Replica> replaced) {
+    Shards(
+            ShardOpener opener,
+            TopicLayout layout,
+            Limits limits,
+            Runnable changed,
+            BiConsumer<Replica, Replica> replaced) {
         this.opener = opener;
-        this.patienceNanos = layout.patience().toNanos();
+        this.timeoutNanos = layout.timeout().toNanos();
         this.limits = limits;
         this.changed = changed;
         this.replaced = replaced;
-        room = new Semaphore(limits.shards());
-        doors = new ReentrantLock[layout.shards()];
-        kept = new int[layout.shards()];
-        for (int partition = 0; partition < doors.length; partition++) {
-            doors[partition] = new ReentrantLock();
+        permits = new Semaphore(limits.shards());
+        locks = new ReentrantLock[layout.shards()];
+        pins = new int[layout.shards()];
+        for (int partition = 0; partition < locks.length; partition++) {
+            locks[partition] = new ReentrantLock();
         }
     }
 
-    /** Opens a shard if need be, and keeps it open until it is given back. */
-    Shard take(int partition) {
-        ReentrantLock door = doors[partition];
+    /** Opens a shard if necessary, and keeps it open until it is released. */
+    Shard acquire(int partition) {
+        ReentrantLock lock = locks[partition];
         Shard before;
         Shard shard;
-        door.lock();
+        lock.lock();
         try {
             checkOpen();
             before = open.get(partition);
@@ -94,9 +101,9 @@ final class Shards {
             shard.usedAt = System.nanoTime();
             open.put(partition, shard);
         } finally {
-            door.unlock();
+            lock.unlock();
         }
-        if (closed) { // meanwhile, and the engine may not have seen this shard
+        if (closed) { // closed concurrently; the engine may have missed this shard
             shard.end(closed());
             throw closed();
         }
@@ -111,7 +118,7 @@ final class Shards {
 
     private Shard openInRoom(int partition) {
         awaitRoom(
-                room::tryAcquire,
+                permits::tryAcquire,
                 partition,
                 "all of the " + limits.shards() + " shards that may be open",
                 "openShards");
@@ -122,7 +129,7 @@ final class Shards {
             return shard;
         } finally {
             if (!isOpen) {
-                room.release();
+                permits.release();
             }
         }
     }
@@ -132,7 +139,7 @@ final class Shards {
         return read(before.partition);
     }
 
-    /* The size of a shard is known only when it has been read, so room is made step by step. */
+    /* The size of a shard is unknown until it is loaded, so others are evicted as it grows. */
     private Shard read(int partition) {
         String full = "the shards that fill the " + limits.bytes() + " bytes that may be open";
         try {
@@ -147,7 +154,7 @@ final class Shards {
         }
     }
 
-    /* One shard can always be opened, however large it is. Of several that are being read, the others wait for the oldest. */
+    /* One shard can always be opened, whatever its size. Of several that are being loaded, the others wait for the oldest. */
     private boolean isAlone(Shard shard) {
         return opening.indexOf(shard) == 0 && open.values().stream().allMatch(Shard::isDisplaced);
     }
@@ -164,7 +171,7 @@ final class Shards {
         return bytes() <= limits.bytes();
     }
 
-    /** The size of the shards that are open or being read. */
+    /** Returns the size of the shards that are open or being loaded. */
     long bytes() {
         return counted().mapToLong(shard -> shard.footprint.bytes()).sum();
     }
@@ -178,33 +185,33 @@ final class Shards {
         opener.leave(gone.replica.id());
     }
 
-    /** Keeps a shard open, or the one that takes its place, until that is ended. */
+    /** Pins a shard, or its replacement, until the subscription is closed. */
     Subscription keepOpen(int partition) {
-        Shard shard = take(partition);
+        Shard shard = acquire(partition);
         count(partition, 1);
-        giveBack(shard);
-        AtomicBoolean over = new AtomicBoolean();
+        release(shard);
+        AtomicBoolean cancelled = new AtomicBoolean();
         return () -> {
-            if (!over.getAndSet(true)) {
+            if (!cancelled.getAndSet(true)) {
                 count(partition, -1);
             }
         };
     }
 
     private void count(int partition, int change) {
-        doors[partition].lock();
+        locks[partition].lock();
         try {
-            kept[partition] += change;
+            pins[partition] += change;
         } finally {
-            doors[partition].unlock();
+            locks[partition].unlock();
         }
     }
 
-    /** Opens the shards again whose identity another process has taken over, if they have listeners; closes the others. */
-    void settle() {
+    /** Reopens the displaced shards that have listeners, and closes the other displaced ones. */
+    void reopenDisplaced() {
         for (Shard shard : open.values()) {
-            if (shard.isDisplaced() && !closeIfIdle(shard, 0, false) && kept[shard.partition] > 0) {
-                giveBack(take(shard.partition));
+            if (shard.isDisplaced() && !closeIfIdle(shard, 0, false) && pins[shard.partition] > 0) {
+                release(acquire(shard.partition));
             }
         }
     }
@@ -220,7 +227,7 @@ final class Shards {
     }
 
     private void awaitRoom(BooleanSupplier hasRoom, int partition, String full, String setting) {
-        long end = System.nanoTime() + patienceNanos;
+        long end = System.nanoTime() + timeoutNanos;
         try {
             while (!hasRoom.getAsBoolean()) {
                 checkOpen();
@@ -243,19 +250,19 @@ final class Shards {
         }
     }
 
-    void giveBack(Shard shard) {
+    void release(Shard shard) {
         shard.usedAt = System.nanoTime();
-        giveBackUnused(shard);
+        releaseWithoutUse(shard);
     }
 
-    /** Gives a shard back after work that should not keep it open. */
-    void giveBackUnused(Shard shard) {
-        ReentrantLock door = doors[shard.partition];
-        door.lock();
+    /** Releases a shard without counting that as a use. */
+    void releaseWithoutUse(Shard shard) {
+        ReentrantLock lock = locks[shard.partition];
+        lock.lock();
         try {
             shard.users--;
         } finally {
-            door.unlock();
+            lock.unlock();
         }
         if (shard.isDisplaced()) {
             closeIfUnused(shard);
@@ -263,25 +270,27 @@ final class Shards {
     }
 
     private void closeIfUnused(Shard gone) {
-        ReentrantLock door = doors[gone.partition];
-        door.lock();
+        ReentrantLock lock = locks[gone.partition];
+        lock.lock();
         try {
             if (gone.users == 0 && open.get(gone.partition) != gone) {
                 gone.replica.close();
             }
         } finally {
-            door.unlock();
+            lock.unlock();
         }
     }
 
-    /** Closes the shards that were not used for a while, and those that no longer fit since shards have grown. The one that was used last always fits. */
+    /**
+     * Evicts idle shards, and others if the total size has outgrown the limit. The most recently used one always stays.
+     */
     void trim() {
         long idle = TimeUnit.NANOSECONDS.convert(limits.idle());
         open.values().forEach(shard -> closeIfIdle(shard, idle, false));
-        boolean goesOn = true;
-        while (goesOn && isTooLarge()) {
+        boolean hasEvicted = true;
+        while (hasEvicted && isTooLarge()) {
             List<Shard> byAge = byAge();
-            goesOn = closeOne(byAge.subList(0, Math.max(0, byAge.size() - 1)));
+            hasEvicted = closeOne(byAge.subList(0, Math.max(0, byAge.size() - 1)));
         }
     }
 
@@ -314,13 +323,14 @@ final class Shards {
                 || candidates.stream().anyMatch(shard -> closeIfIdle(shard, 0, true));
     }
 
-    /* A shard that is changed all the time is never confirmed by chance, so its users wait a moment. While no broker answers, that is tried rarely. */
+    /* A busy shard always has unconfirmed changes, so its users are blocked briefly. While no broker answers, this is tried
+     * rarely. */
     private boolean drain(Shard shard) {
         if (System.nanoTime() - drainAt < 0) {
             return false;
         }
         try {
-            shard.outlet().confirmation().get(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
+            shard.outbox().confirmation().get(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException late) {
             drainAt = System.nanoTime() + DRAIN_PAUSE_NANOS;
@@ -330,20 +340,20 @@ final class Shards {
         return false;
     }
 
-    /* what is not confirmed would not be found when the shard is opened again */
+    /* Unconfirmed changes would be missing when the shard is reopened. */
     private boolean closeIfIdle(Shard shard, long nanos, boolean drains) {
-        ReentrantLock door = doors[shard.partition];
-        if (!door.tryLock()) {
+        ReentrantLock lock = locks[shard.partition];
+        if (!lock.tryLock()) {
             return false;
         }
         try {
-            if (shard.users > 0 || kept[shard.partition] > 0) {
-                return false; // first of all: a user may hold the replica's lock, and wait for this one
+            if (shard.users > 0 || pins[shard.partition] > 0) {
+                return false; // checked first: a user may hold the replica's lock and wait for this one
             }
             boolean isDone = shard.isDisplaced()
                     || (System.nanoTime() - shard.usedAt >= nanos
-                            && !shard.outlet().isBehind()
-                            && (shard.outlet().isConfirmed() || (drains && drain(shard))));
+                            && !shard.outbox().isBehind()
+                            && (shard.outbox().isConfirmed() || (drains && drain(shard))));
             if (!isDone || !open.remove(shard.partition, shard)) {
                 return false;
             }
@@ -353,19 +363,19 @@ final class Shards {
             shard.end(closed());
             shard.replica.close();
         } finally {
-            door.unlock();
+            lock.unlock();
         }
-        room.release();
+        permits.release();
         changed.run();
         return true;
     }
 
-    /** Those that are being read now. */
+    /** Returns the shards that are being loaded. */
     List<Shard> opening() {
         return List.copyOf(opening);
     }
 
-    /** Those that are open now. */
+    /** Returns the open shards. */
     List<Shard> all() {
         return List.copyOf(open.values());
     }

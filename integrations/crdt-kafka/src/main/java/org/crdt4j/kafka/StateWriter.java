@@ -18,28 +18,28 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 
 /**
- * Writes what has changed in a shard since the last marker, or all of it if that became more than the last whole state; then a marker. Any instance may do it
- * at any time: the name of the transaction lets one after the other.
+ * Writes the states of a shard and then a marker: an increment since the last marker, or a full state once the increments have
+ * outgrown the last one. Any instance may do so at any time; the transactional id fences concurrent writers.
  */
 final class StateWriter {
 
-    /* The order matters: first the fence, then the last marker, or it could be replaced meanwhile. The place in the log before the version, and that before the
-     * states, so that these have at least as much as the marker says. The states count only when all own changes in them are in the log, since those who
-     * follow the log would never get them otherwise. */
+    /* The order matters. Fence before reading the last marker, or it could be replaced meanwhile. Read the offset before the
+     * version, and the version before the states, so that the states cover at least what the marker says. Commit only when all
+     * own changes in the states are confirmed, since followers of the log would otherwise never get them. */
 
     private static final byte[] MARKER = {'m'};
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(10);
 
     private final Clients clients;
-    private final Layout layout;
+    private final TopicLayout layout;
     private final Shards shards;
     private final Admin admin;
     final AtomicLong written = new AtomicLong();
 
-    /* what happens between making the states and making them valid, for tests */
+    /* runs between writing and committing the states; for tests */
     volatile Runnable beforeCommit = () -> {};
 
-    StateWriter(Clients clients, Layout layout, Shards shards, Admin admin) {
+    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin) {
         this.clients = clients;
         this.layout = layout;
         this.shards = shards;
@@ -47,10 +47,10 @@ final class StateWriter {
     }
 
     /**
-     * Refuses another number of shards than before. If the topics are new, writes a first marker, which has only that number. It needs no fence: it counts
-     * only as long as no states were written.
+     * Refuses a changed number of shards. If the topics are new, writes a first marker with only that number. This needs no
+     * fencing, since the marker is ignored once states exist.
      */
-    static void begin(Clients clients, Layout layout, Producer<byte[], byte[]> producer) {
+    static void begin(Clients clients, TopicLayout layout, Producer<byte[], byte[]> producer) {
         if (clients.reading(
                 reader -> new LogReader(reader, layout, 0).newestMarker().offset() < 0)) {
             byte[] marker = Marker.none(layout.shards()).toBytes();
@@ -58,11 +58,12 @@ final class StateWriter {
         }
     }
 
-    /** Writes the states of a shard, and opens it for that; returns the newest marker then. */
+    /** Opens a shard if necessary, writes its states and returns the newest marker. */
     Marker write(int partition) throws InterruptedException, ExecutionException, TimeoutException {
-        Shard shard = shards.take(partition);
+        Shard shard = shards.acquire(partition);
         try {
-            Producer<byte[], byte[]> writer = clients.transactional(layout.states() + "." + partition, LONGEST);
+            Producer<byte[], byte[]> writer =
+                    clients.transactional(layout.states() + "." + partition, TRANSACTION_TIMEOUT);
             try {
                 writer.initTransactions();
                 return write(shard, writer);
@@ -70,22 +71,21 @@ final class StateWriter {
                 writer.close(Duration.ofMillis(Clients.ATTEMPT_MILLIS));
             }
         } finally {
-            shards.giveBackUnused(shard);
+            shards.releaseWithoutUse(shard);
         }
     }
 
     private Marker write(Shard shard, Producer<byte[], byte[]> writer)
             throws InterruptedException, ExecutionException, TimeoutException {
         Marker last = awaitLast(shard);
-        shard.intake.retry();
-        Intake.Reflected reflected = shard.intake.reflected();
-        if (reflected.next() <= last.next() && shard.intake.position() >= last.next()) {
-            return last; // a marker goes back only with a log that has lost its end: the changes before it may be
-            // deleted
+        shard.inbox.retry();
+        Inbox.Applied applied = shard.inbox.applied();
+        if (applied.next() <= last.next() && shard.inbox.position() >= last.next()) {
+            return last; // a marker moves back only after a truncation: earlier changes may be gone
         }
         Replica replica = shard.replica;
         VersionVector version = replica.version();
-        boolean isBase = !last.hasStates() || last.isOutweighed();
+        boolean isBase = !last.hasStates() || last.needsNewBase();
         writer.beginTransaction();
         Bundle.Written states = Bundle.write(
                 writer,
@@ -93,17 +93,17 @@ final class StateWriter {
                 shard.partition,
                 null,
                 states(shard, isBase ? VersionVector.empty() : last.version()));
-        shard.outlet().confirmation().get(layout.patience().toMillis(), TimeUnit.MILLISECONDS);
+        shard.outbox().confirmation().get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         beforeCommit.run();
         long first = states.first().get().offset();
         Marker marker = new Marker(
                 layout.shards(),
-                reflected.next(),
-                reflected.epoch(),
-                reflected.lives(),
+                applied.next(),
+                applied.leaderEpoch(),
+                applied.epochIds(),
                 isBase ? first : last.base(),
                 isBase ? states.bytes() : last.baseBytes(),
-                isBase ? 0 : last.laterBytes() + states.bytes(),
+                isBase ? 0 : last.incrementBytes() + states.bytes(),
                 version);
         var record = new ProducerRecord<>(layout.states(), shard.partition, MARKER, marker.toBytes());
         long offset = writer.send(record).get().offset();
@@ -116,7 +116,7 @@ final class StateWriter {
         return marker;
     }
 
-    /* what the last marker reflects has to be reflected here before this replica can go on from it */
+    /* The replica must cover the last marker before it can write an increment to it. */
     private Marker awaitLast(Shard shard) throws InterruptedException, TimeoutException {
         TopicPartition changes = new TopicPartition(layout.changes(), shard.partition);
         long[] end = new long[1];
@@ -127,18 +127,18 @@ final class StateWriter {
             end[0] = LogReader.end(reader, changes);
             return newest;
         });
-        long millis = layout.patience().toMillis();
-        shard.intake.awaitPosition(Math.min(last.next(), end[0]), millis); // the end may be lost
+        long millis = layout.timeout().toMillis();
+        shard.inbox.awaitPosition(Math.min(last.next(), end[0]), millis); // the log may be truncated
         if (!shard.replica.await(last.version(), Duration.ofMillis(millis))) {
             throw new TimeoutException("partition " + shard.partition + " lacks changes that its last states have");
         }
         return last;
     }
 
-    /* A commit returns before readers can see it. If the old base went in between, they would find no marker at all. */
+    /* A commit returns before readers can see it. If the old base were deleted in between, they would find no marker. */
     private void awaitVisible(int partition, long offset) throws InterruptedException, TimeoutException {
         TopicPartition states = new TopicPartition(layout.states(), partition);
-        long end = System.nanoTime() + layout.patience().toNanos();
+        long end = System.nanoTime() + layout.timeout().toNanos();
         while (clients.reading(reader -> LogReader.end(reader, states)) <= offset) {
             if (System.nanoTime() - end > 0) {
                 throw new TimeoutException("the new states of partition " + partition + " cannot be read yet");
@@ -162,9 +162,9 @@ final class StateWriter {
         };
     }
 
-    /* A replica leaves out what it cannot encode, and counts that with the messages that it refuses. So it takes none meanwhile. */
+    /* A replica skips what it cannot encode, and counts that with the refused messages. So no message is applied meanwhile. */
     private static <R> R encode(Shard shard, Supplier<R> step) {
-        return shard.intake.paused(() -> {
+        return shard.inbox.paused(() -> {
             long before = failures(shard.replica);
             R result = step.get();
             if (failures(shard.replica) > before) {

@@ -23,7 +23,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 
-/** Makes the topics if they are missing, and refuses those whose settings would lose data. */
+/** Creates missing topics, and refuses topics whose settings would lose data. */
 final class Topics {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
@@ -31,16 +31,16 @@ final class Topics {
     private static final String FOREVER = "-1";
 
     private final Admin admin;
-    private final Layout layout;
+    private final TopicLayout layout;
     private final long end;
 
-    Topics(Admin admin, Layout layout) {
+    Topics(Admin admin, TopicLayout layout) {
         this.admin = admin;
         this.layout = layout;
-        this.end = System.nanoTime() + layout.patience().toNanos();
+        this.end = System.nanoTime() + layout.timeout().toNanos();
     }
 
-    /** Returns after how long the brokers delete changes; empty if they never do. */
+    /** Returns the broker's retention of changes; empty if it is unlimited. */
     Optional<Duration> check() {
         try {
             List<String> names = List.of(layout.changes(), layout.states());
@@ -94,7 +94,7 @@ final class Topics {
             Map<String, String> settings = new HashMap<>();
             settings.put("cleanup.policy", "delete");
             settings.put("retention.bytes", FOREVER);
-            settings.put("retention.ms", FOREVER); // the instances delete what the states reflect
+            settings.put("retention.ms", FOREVER); // the instances delete what the states cover
             settings.put("unclean.leader.election.enable", "false");
             settings.put("min.insync.replicas", "" + Math.min(2, replicas));
             topics.add(new NewTopic(name, layout.shards(), replicas).configs(settings));
@@ -156,7 +156,7 @@ final class Topics {
             } else {
                 retention = Long.parseLong(settings.get("retention.ms").value());
             }
-            if (Long.parseLong(settings.get("max.message.bytes").value()) < Bundle.MOST_BYTES + 10_000) {
+            if (Long.parseLong(settings.get("max.message.bytes").value()) < Bundle.MAX_BYTES + 10_000) {
                 throw wrong(topic, "takes messages of less than 1 MiB: set max.message.bytes to 1048588 or more");
             }
             int replicas = Objects.requireNonNull(topics.get(topic))

@@ -161,7 +161,7 @@ final class BrokerRestartTest {
                     KafkaObjects fresh = open(name, "fresh")) {
                 receipt.join();
                 assertEquals(1_000, fresh.counter("count").value());
-                long records = a.engine().shards.all().get(0).intake.position();
+                long records = a.engine().shards.all().get(0).inbox.position();
                 assertTrue(records < 30, records + " records");
             }
         }
@@ -173,13 +173,13 @@ final class BrokerRestartTest {
 
         @Override
         public void whileStopped() {
-            int patience = late.engine().clients.patienceMillis;
-            late.engine().clients.patienceMillis = 50;
+            int patience = late.engine().clients.timeoutMillis;
+            late.engine().clients.timeoutMillis = 50;
             assertEquals(
                     Reason.UNREACHABLE,
                     assertThrows(KafkaObjectsException.class, () -> elements(late))
                             .reason());
-            late.engine().clients.patienceMillis = patience;
+            late.engine().clients.timeoutMillis = patience;
         }
 
         @Override
@@ -227,7 +227,7 @@ final class BrokerRestartTest {
             try (KafkaObjects gone = open(name, "gone")) {
                 addConfirmed(gone, "of one that is gone");
             }
-            addConfirmed(b, "lost with its birth");
+            addConfirmed(b, "lost with its epoch");
             addConfirmed(a, "lost");
         }
 
@@ -240,7 +240,7 @@ final class BrokerRestartTest {
         @Override
         public void afterwards() {
             Set<String> all =
-                    Set.of("kept", "of one that is gone", "lost with its birth", "lost", "builds on it", "new");
+                    Set.of("kept", "of one that is gone", "lost with its epoch", "lost", "builds on it", "new");
             try (a;
                     b) {
                 Await.until(() -> a.stats().repaired() > 0 && b.stats().repaired() > 0);

@@ -56,7 +56,7 @@ final class KafkaObjectsTest {
         try (KafkaObjects till = builder("till").open();
                 KafkaObjects office = builder("office").open()) {
             List<String> values = IntStream.range(0, 600)
-                    .mapToObj(number -> number + "x".repeat(number % 100 == 50 ? Pack.MOST_BYTES : number))
+                    .mapToObj(number -> number + "x".repeat(number % 100 == 50 ? Pack.MAX_BYTES : number))
                     .toList();
             List<String> received = new CopyOnWriteArrayList<>();
             office.<String>set("set")
@@ -241,7 +241,7 @@ final class KafkaObjectsTest {
     void close_saysSo_ifItIsInterruptedBeforeAllIsConfirmed() {
         KafkaObjects till = builder("till").open();
         till.counter("stock").increment();
-        till.engine().shards.all().get(0).intake.stop(); // nothing is read back any more
+        till.engine().shards.all().get(0).inbox.stop(); // nothing is read back any more
         CompletableFuture<Void> receipt =
                 till.confirm(() -> till.counter("stock").increment());
         Thread.currentThread().interrupt();

@@ -89,7 +89,7 @@ final class OpenBytesTest {
         try (KafkaObjects a = builder().openBytes(1).open()) {
             a.<String>register(objects.get(0)).onChange(change -> {});
             a.<String>register(objects.get(0)).assign(VALUE);
-            a.engine().shards.patienceNanos = 0;
+            a.engine().shards.timeoutNanos = 0;
             KafkaObjectsException refusal = assertThrows(
                     KafkaObjectsException.class, () -> a.counter(objects.get(1)).increment());
             assertEquals(Reason.TOO_MANY_SHARDS, refusal.reason());

@@ -39,9 +39,9 @@ final class ScenariosTest {
     void killedAgainAndAgain_itGoesOnUnderItsIdentity() throws Exception {
         try (KafkaObjects b = cluster.open("b", 100)) {
             Writer y = new Writer("y", b);
-            for (int life = 0; life < Scale.of(3); life++) {
+            for (int epochId = 0; epochId < Scale.of(3); epochId++) {
                 KafkaObjects a = cluster.open("a", 100);
-                Writer x = new Writer("x" + life, a);
+                Writer x = new Writer("x" + epochId, a);
                 x.awaitRounds(3);
                 a.kill();
                 cluster.stop(x);

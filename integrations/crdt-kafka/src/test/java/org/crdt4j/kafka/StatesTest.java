@@ -75,7 +75,7 @@ final class StatesTest {
     private static Gate pauseFollower(KafkaObjects objects) {
         Gate gate = new Gate();
         objects.engine().follower.beforePoll = gate;
-        objects.engine().follower.look();
+        objects.engine().follower.refreshAssignment();
         gate.awaitArrival();
         return gate;
     }
@@ -147,8 +147,8 @@ final class StatesTest {
             a.<String>set("numbers").add("first");
             Gate gate = pauseFollower(a);
             a.<String>set("numbers").add("second");
-            Outlet outlet = a.engine().shards.all().get(0).outlet();
-            a.engine().stateWriter.beforeCommit = () -> assertTrue(outlet.isConfirmed());
+            Outbox outbox = a.engine().shards.all().get(0).outbox();
+            a.engine().stateWriter.beforeCommit = () -> assertTrue(outbox.isConfirmed());
             long before = offset(admin, ".states", OffsetSpec.latest());
             CompletableFuture<Marker> writing = CompletableFuture.supplyAsync(() -> writeStates(a), Gate.THREADS);
             Await.until(() -> writing.isDone() || offset(admin, ".states", OffsetSpec.latest()) > before);
@@ -172,9 +172,9 @@ final class StatesTest {
             Replica earlier = Replica.builder("earlier").open();
             try (Producer<byte[], byte[]> log = new KafkaProducer<>(properties)) {
                 var unused = log.send(new ProducerRecord<>(
-                        topic.name(), 0, twoHoursAgo, ChangeKey.ofBirth(earlier.id(), 1), new byte[0]));
+                        topic.name(), 0, twoHoursAgo, ChangeKey.ofEpoch(earlier.id(), 1), new byte[0]));
                 earlier.onLocalEvent(event -> {
-                    var sent = log.send(new ProducerRecord<>(
+                    var unusedResult = log.send(new ProducerRecord<>(
                             topic.name(), 0, twoHoursAgo, ChangeKey.ofChange(1, event.last()), event.message()));
                 });
                 earlier.counter("old").increment(5);
@@ -227,9 +227,9 @@ final class StatesTest {
             a.confirm(() -> a.<String>register("register").assign("of the future"))
                     .join();
             Await.equal(1L, () -> b.stats().late());
-            b.engine().stateWriter.beforeCommit = b.engine().shards.all().get(0).intake::retry; // as the follower may
+            b.engine().stateWriter.beforeCommit = b.engine().shards.all().get(0).inbox::retry; // as the follower may
             Marker held = writeStates(b);
-            assertEquals(b.engine().shards.all().get(0).intake.position() - 1, held.next());
+            assertEquals(b.engine().shards.all().get(0).inbox.position() - 1, held.next());
             deleteChangesBefore(held);
             slow.set(Duration.ZERO);
             assertEquals(held.next() + 1, writeStates(b).next());
@@ -244,8 +244,8 @@ final class StatesTest {
                 KafkaObjects old = builder("old").open()) {
             old.confirm(() -> old.counter("count").increment()).join();
             Gate gate = pauseFollower(old);
-            Intake intake = old.engine().shards.all().get(0).intake;
-            intake.take(new ConsumerRecord<>(name, 0, intake.position() - 1, new byte[] {99}, new byte[0]));
+            Inbox inbox = old.engine().shards.all().get(0).inbox;
+            inbox.take(new ConsumerRecord<>(name, 0, inbox.position() - 1, new byte[] {99}, new byte[0]));
             gate.open();
             a.confirm(() -> a.counter("count").increment()).join();
             Marker newest = writeStates(a);
@@ -279,11 +279,11 @@ final class StatesTest {
     void displacedShard_givesNoPlaceForAMarker() {
         try (KafkaObjects first = builder("a").open();
                 KafkaObjects second = builder("a").open()) {
-            Shard held = first.engine().shards.take(0); // as by a writer of states
+            Shard held = first.engine().shards.acquire(0); // as by a writer of states
             second.confirm(() -> second.counter("count").increment()).join();
             Await.until(held::isDisplaced);
-            assertThrows(IllegalStateException.class, held.intake::reflected);
-            first.engine().shards.giveBack(held);
+            assertThrows(IllegalStateException.class, held.inbox::applied);
+            first.engine().shards.release(held);
         }
     }
 
@@ -317,14 +317,16 @@ final class StatesTest {
             long full = writeStates(a).baseBytes();
             objects.subList(1, 200).forEach(object -> a.<String>set(object).delete());
             Shard shard = a.engine().shards.all().get(0);
-            for (int look = 0; look < 2; look++) { // the first one notes that they are empty
+            for (int refreshAssignment = 0;
+                    refreshAssignment < 2;
+                    refreshAssignment++) { // the first one notes that they are empty
                 shard.replica.digest();
                 now.set(now.get().plus(Duration.ofHours(2)));
             }
             shard.replica.digest();
             assertEquals(1, shard.replica.stats().objects());
             Marker marker = writeStates(a);
-            assertTrue(marker.laterBytes() < full / 10, marker.toString());
+            assertTrue(marker.incrementBytes() < full / 10, marker.toString());
             try (KafkaObjects b =
                     builder("b").replicas(replica -> replica.time(clock)).open()) {
                 assertEquals(Set.of("element"), b.<String>set("set0").elements());

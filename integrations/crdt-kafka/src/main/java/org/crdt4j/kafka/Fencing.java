@@ -10,17 +10,18 @@ import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 
 /**
- * Which changes of a shard count: those whose life is the newest of its identity at their place in the log. All readers decide that alike, so what a
- * process still writes that was taken for dead is void everywhere, and the next life can use the same numbers. Not thread-safe.
+ * Decides which changes of a shard are valid: those whose {@link Epoch} is the newest of its identity at their offset. All
+ * readers decide alike, so the writes of a zombie process are ignored everywhere, and the next epoch can reuse their event
+ * numbers. Not thread-safe.
  */
-final class Lives {
+final class Fencing {
 
     private final Map<ReplicaId, Integer> settled = new HashMap<>();
-    private final List<Birth> later = new ArrayList<>();
+    private final List<Epoch> later = new ArrayList<>();
     private final Map<ReplicaId, Integer> newest = new HashMap<>();
     private final Set<Integer> valid = new HashSet<>();
 
-    /** Begins with those that a marker has. */
+    /** Resets to the epochs of a marker. */
     void begin(Map<ReplicaId, Integer> known) {
         settled.clear();
         settled.putAll(known);
@@ -31,30 +32,32 @@ final class Lives {
         valid.addAll(newest.values());
     }
 
-    void add(Birth birth) {
-        later.add(birth);
-        Integer before = newest.put(birth.identity(), birth.life());
+    void add(Epoch epoch) {
+        later.add(epoch);
+        Integer before = newest.put(epoch.identity(), epoch.id());
         if (before != null) {
             valid.remove(before);
         }
-        valid.add(birth.life());
+        valid.add(epoch.id());
     }
 
-    boolean isNewest(int life) {
-        return valid.contains(life);
+    boolean isNewest(int epochId) {
+        return valid.contains(epochId);
     }
 
-    boolean isNewest(ReplicaId identity, int life) {
+    boolean isNewest(ReplicaId identity, int epochId) {
         Integer present = newest.get(identity);
-        return present != null && present == life;
+        return present != null && present == epochId;
     }
 
-    /** Those before an offset. It never goes back, so the births before it need not be kept one by one. */
+    /**
+     * Returns the current epochs at an offset. The offset never decreases, so earlier epochs are folded into one map.
+     */
     Map<ReplicaId, Integer> before(long offset) {
-        later.removeIf(birth -> {
-            boolean isBefore = birth.offset() < offset;
+        later.removeIf(epoch -> {
+            boolean isBefore = epoch.offset() < offset;
             if (isBefore) {
-                settled.put(birth.identity(), birth.life());
+                settled.put(epoch.identity(), epoch.id());
             }
             return isBefore;
         });

@@ -17,103 +17,104 @@ import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the records of a log of changes into a replica, and knows up to where all of them are reflected there. Thread-safe. */
-final class Intake {
+/** Applies the records of a partition to a replica, and tracks the offset up to which all are applied. Thread-safe. */
+final class Inbox {
 
-    /* What a replica refuses, as a change of the future while its clock is slow, is kept here and tried again. No marker may pass it before. */
+    /* A change that the replica refuses, for example because its timestamp is in the future, is deferred and retried. No marker
+     * may pass a deferred change. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
 
-    /** Takes what concerns the changes of this process. */
+    /** Receives the events that concern this process's own changes. */
     interface Own {
 
-        /** A change was read back, and counts. */
+        /** An own change was read back and is not fenced. */
         void readBack(long event, boolean isBundle);
 
-        /** Records were passed over, so own changes among them will not be read back. */
+        /** Records were skipped, so own changes among them will not be read back. */
         void skipped();
 
         /** Another process has taken over the identity. */
         void displaced();
     }
 
-    /* without a message it is nothing that this release can read */
+    /* The message is null if this release cannot read the record. */
     @SuppressWarnings("ArrayRecordComponent") // a carrier; these are never compared
-    private record Late(long offset, byte @Nullable [] message) {}
+    private record Deferred(long offset, byte @Nullable [] message) {}
 
     private final int partition;
     private final Replica replica;
     private final Footprint footprint;
     private final Own own;
-    private final Lives lives = new Lives();
+    private final Fencing fencing = new Fencing();
     private final OpenBundles bundles = new OpenBundles();
-    private final List<Late> late = new ArrayList<>();
-    private long lateSince;
+    private final List<Deferred> late = new ArrayList<>();
+    private long deferredSince;
     private long retryAt = System.nanoTime();
     private long position;
-    private int epoch = -1;
+    private int leaderEpoch = -1;
     private @Nullable ReplicaId identity;
-    private int life = -1;
-    private long bornAt = Long.MAX_VALUE;
+    private int epochId = -1;
+    private long epochOffset = Long.MAX_VALUE;
     private long refused;
-    private boolean over;
+    private boolean stopped;
 
-    Intake(int partition, Replica replica, Footprint footprint, Own own) {
+    Inbox(int partition, Replica replica, Footprint footprint, Own own) {
         this.footprint = footprint;
         this.partition = partition;
         this.replica = replica;
         this.own = own;
     }
 
-    /** Says under which life this process acts. */
-    synchronized void actAs(Birth birth) {
-        identity = birth.identity();
-        life = birth.life();
-        bornAt = birth.offset();
+    /** Sets the epoch in which this process writes. */
+    synchronized void setEpoch(Epoch epoch) {
+        identity = epoch.identity();
+        epochId = epoch.id();
+        epochOffset = epoch.offset();
     }
 
-    /** Whether a life that has been read is still the newest one. */
-    synchronized boolean isNewest(Birth birth) {
-        return lives.isNewest(birth.identity(), birth.life());
+    /** Returns whether an epoch that has been read is not fenced. */
+    synchronized boolean isNewest(Epoch epoch) {
+        return fencing.isNewest(epoch.identity(), epoch.id());
     }
 
-    /** Goes on behind the states that a marker stands for; they have to be in the replica. */
+    /** Continues at the offset of a marker, whose states must be in the replica. */
     synchronized void begin(Marker marker) {
-        if (over) {
+        if (stopped) {
             return;
         }
-        lives.begin(marker.lives());
+        fencing.begin(marker.epochIds());
         bundles.clear();
         late.clear();
-        epoch = marker.epoch();
+        leaderEpoch = marker.leaderEpoch();
         moveTo(marker.next());
         ReplicaId mine = identity;
-        if (mine != null && bornAt < marker.next() && !lives.isNewest(mine, life)) {
+        if (mine != null && epochOffset < marker.next() && !fencing.isNewest(mine, epochId)) {
             displace();
         } else if (mine != null) {
-            own.skipped(); // the version of the marker confirms nothing: it may count the events of a later life
+            own.skipped(); // the marker's version confirms nothing: it may include events of a later epoch
         }
     }
 
     synchronized void take(ConsumerRecord<byte[], byte[]> record) {
-        if (over) {
-            return; // the numbers of the next life are not those of the changes here
+        if (stopped) {
+            return; // the next epoch reuses the event numbers of the changes here
         }
         ChangeKey key = ChangeKey.parse(record.key());
-        ReplicaId born = key.identity();
-        if (born != null) {
-            lives.add(new Birth(record.offset(), born, key.life()));
-            if (born.equals(identity) && key.life() == life) {
-                bornAt = record.offset();
-            } else if (born.equals(identity) && record.offset() > bornAt) {
+        ReplicaId opener = key.identity();
+        if (opener != null) {
+            fencing.add(new Epoch(record.offset(), opener, key.epochId()));
+            if (opener.equals(identity) && key.epochId() == epochId) {
+                epochOffset = record.offset();
+            } else if (opener.equals(identity) && record.offset() > epochOffset) {
                 displace();
             }
         } else if (key.kind() != ChangeKey.Kind.UNKNOWN) {
             takeChange(record, key);
         } else if (record.key() != null) {
-            keep(record.offset(), null, "its key is not known here: update this instance");
+            defer(record.offset(), null, "its key is not known here: update this instance");
         } // one without a key was not written by this library
-        epoch = record.leaderEpoch().orElse(epoch);
+        leaderEpoch = record.leaderEpoch().orElse(leaderEpoch);
         moveTo(record.offset() + 1);
     }
 
@@ -122,49 +123,49 @@ final class Intake {
         own.displaced();
     }
 
-    /** Takes nothing any more. */
+    /** Ignores all further records. */
     synchronized void stop() {
-        over = true;
+        stopped = true;
         notifyAll();
     }
 
     private void takeChange(ConsumerRecord<byte[], byte[]> record, ChangeKey key) {
-        boolean counts = lives.isNewest(key.life());
+        boolean isValid = fencing.isNewest(key.epochId());
         byte[] message = record.value();
-        Bundle place = Bundle.of(record.headers());
-        if (place != null) {
-            OpenBundles.Taken taken = bundles.take(record, place, counts);
-            counts = taken.counts();
+        Bundle bundle = Bundle.of(record.headers());
+        if (bundle != null) {
+            OpenBundles.Taken taken = bundles.take(record, bundle, isValid);
+            isValid = taken.isValid();
             message = taken.message();
         }
-        if (!counts) {
+        if (!isValid) {
             return;
         }
-        if (key.life() == life) { // the replica has it; only now is it certain that it counts
-            if (place == null || place.isLast()) {
-                own.readBack(key.event(), place != null);
+        if (key.epochId() == epochId) { // already applied; only now is it certain that it is not fenced
+            if (bundle == null || bundle.isLast()) {
+                own.readBack(key.event(), bundle != null);
             }
         } else if (message != null) {
             footprint.add(message.length);
             List<byte[]> messages = key.kind() == ChangeKey.Kind.PACK ? Pack.split(message) : List.of(message);
             if (messages == null) {
-                keep(record.offset(), null, "it is damaged");
+                defer(record.offset(), null, "it is damaged");
             } else {
-                messages.forEach(each -> receiveOrKeep(record.offset(), each));
+                messages.forEach(each -> receiveOrDefer(record.offset(), each));
             }
         }
     }
 
-    private void receiveOrKeep(long offset, byte[] message) {
+    private void receiveOrDefer(long offset, byte[] message) {
         String reason = receive(message);
         if (reason != null) {
-            keep(offset, message, reason);
+            defer(offset, message, reason);
         }
     }
 
-    /* null if all of it is in place */
+    /* Returns why the message was not applied, or null if it was. */
     private @Nullable String receive(byte[] message) {
-        if (over) {
+        if (stopped) {
             return null;
         }
         try {
@@ -175,7 +176,7 @@ final class Intake {
                 case REFUSED ->
                     String.valueOf(reaction.refusals().get(0).reason().getMessage());
             };
-        } catch (DuplicateReplicaException twice) { // the birth of the other process was passed over
+        } catch (DuplicateReplicaException twice) { // the epoch record of the other process was skipped
             displace();
             return null;
         } catch (RuntimeException refusal) { // also from a type of the application
@@ -183,11 +184,11 @@ final class Intake {
         }
     }
 
-    private void keep(long offset, byte @Nullable [] message, String reason) {
+    private void defer(long offset, byte @Nullable [] message, String reason) {
         if (late.isEmpty()) {
-            lateSince = System.nanoTime();
+            deferredSince = System.nanoTime();
         }
-        late.add(new Late(offset, message));
+        late.add(new Deferred(offset, message));
         refused++;
         if (Long.bitCount(refused) == 1) {
             LOGGER.log(
@@ -200,7 +201,7 @@ final class Intake {
         }
     }
 
-    /** Takes a part of the states. The changes that it stands for are not read, so all of it has to be taken. */
+    /** Applies a part of the states. It must succeed, since the changes that it covers are not read. */
     synchronized void takeState(byte[] message) {
         footprint.add(message.length);
         String reason = receive(message);
@@ -210,14 +211,14 @@ final class Intake {
         }
     }
 
-    /** Tries again what could not be taken. */
+    /** Retries the deferred changes. */
     synchronized void retry() {
         if (!late.isEmpty()) {
             late.removeIf(each -> each.message != null && receive(each.message) == null);
         }
     }
 
-    /** The same, but at most a tenth of the time: a long backlog must not hold up other shards. */
+    /** Retries for at most a tenth of the time, so that a long backlog cannot stall other shards. */
     synchronized void retryIfDue() {
         long start = System.nanoTime();
         if (start - retryAt >= 0) {
@@ -226,7 +227,7 @@ final class Intake {
         }
     }
 
-    /** Does something while no record is taken. */
+    /** Runs work while no record is applied. */
     synchronized <R> R paused(Supplier<R> work) {
         return work.get();
     }
@@ -243,12 +244,14 @@ final class Intake {
         return late.size();
     }
 
-    /** Whether something has waited for so long that the states may have what it waits for; says so once in that time. */
+    /**
+     * Returns whether a change has been deferred so long that its dependency may be in the states; true once per interval.
+     */
     synchronized boolean isStuck(long nanos) {
         long now = System.nanoTime();
-        boolean isStuck = !late.isEmpty() && now - lateSince > nanos;
+        boolean isStuck = !late.isEmpty() && now - deferredSince > nanos;
         if (isStuck) {
-            lateSince = now;
+            deferredSince = now;
         }
         return isStuck;
     }
@@ -258,10 +261,10 @@ final class Intake {
         notifyAll();
     }
 
-    /** Goes on where a log ends that has lost its end; what was read of that stays in the replica. */
-    synchronized void goBack(long offset) {
+    /** Rewinds to the end of a truncated log. Changes already read stay in the replica. */
+    synchronized void rewind(long offset) {
         bundles.clear();
-        epoch = -1;
+        leaderEpoch = -1;
         moveTo(offset);
     }
 
@@ -270,29 +273,29 @@ final class Intake {
     }
 
     /** The leader epoch of the last record; -1 if none is known. */
-    synchronized int epoch() {
-        return epoch;
+    synchronized int leaderEpoch() {
+        return leaderEpoch;
     }
 
     /**
-     * What a marker says of the changes.
+     * The position in the log that a marker records.
      *
-     * @param next all changes before this offset are reflected in the replica
-     * @param epoch the leader epoch of the last of them, or a later one
-     * @param lives the newest life of each identity there
+     * @param next all changes before this offset are applied to the replica
+     * @param leaderEpoch of the last of these changes, or a later one
+     * @param epochIds the current epoch of each identity at that offset
      */
-    record Reflected(long next, int epoch, Map<ReplicaId, Integer> lives) {}
+    record Applied(long next, int leaderEpoch, Map<ReplicaId, Integer> epochIds) {}
 
-    /** Refuses after {@link #stop}: since then the position has passed records that were not taken. */
-    synchronized Reflected reflected() {
-        checkTaking();
+    /** Throws after {@link #stop}, since the position then passes records that were not applied. */
+    synchronized Applied applied() {
+        checkRunning();
         long next = bundles.first(position);
         next = late.isEmpty() ? next : Math.min(next, late.get(0).offset);
-        return new Reflected(next, epoch, lives.before(next));
+        return new Applied(next, leaderEpoch, fencing.before(next));
     }
 
-    private void checkTaking() {
-        if (over) {
+    private void checkRunning() {
+        if (stopped) {
             throw new IllegalStateException("partition " + partition + " was closed or displaced meanwhile");
         }
     }
@@ -301,7 +304,7 @@ final class Intake {
     synchronized void awaitPosition(long offset, long millis) throws InterruptedException, TimeoutException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (position < offset) {
-            checkTaking();
+            checkRunning();
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
             if (left <= 0) {
                 throw new TimeoutException(

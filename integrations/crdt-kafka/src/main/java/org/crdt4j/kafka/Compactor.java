@@ -21,55 +21,56 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 
 /**
- * Has the states of shards written when enough has changed, and deletes old changes that they reflect. The instances divide the shards among them as members of a group; that only spares work, and
- * who writes what counts is decided by {@link StateWriter}. Has a thread of its own.
+ * Decides when the states of a shard are written, and deletes old changes that they cover. The instances divide the shards
+ * through a consumer group. That only avoids duplicate work; correctness rests on the fencing in {@link StateWriter}. Runs in
+ * its own thread.
  */
-final class Keeper implements Runnable {
+final class Compactor implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final Duration POLL = Duration.ofMillis(500);
-    private static final Duration LEAVING = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
      * When to write states.
      *
-     * @param changes after so many records
-     * @param interval after so long, if there are any
-     * @param retention for how long changes are kept
-     * @param deletes whether the instances delete older changes, as the brokers do not
+     * @param changes after this many records
+     * @param interval after this time, if there are any records
+     * @param retention how long changes are kept
+     * @param deletes whether the instances delete older changes, because the brokers do not
      */
     record Rules(long changes, Duration interval, Duration retention, boolean deletes) {
 
         Rules {
-            Duration quarter = retention.dividedBy(4); // in good time before the alarm
+            Duration quarter = retention.dividedBy(4); // well before the alarm
             interval = interval.compareTo(quarter) < 0 ? interval : quarter;
         }
     }
 
     private final Clients clients;
-    private final Layout layout;
+    private final TopicLayout layout;
     private final StateWriter writer;
     private final Rules rules;
     private final Set<Integer> owned = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<Integer, Progress> progressByPartition = new ConcurrentHashMap<>();
     private final Consumer<byte[], byte[]> member;
     private final Set<Integer> alarmed = new HashSet<>();
     private volatile boolean closed;
     final AtomicLong failures = new AtomicLong();
 
     /**
-     * What is known of the states of a partition.
+     * The progress of a partition's states.
      *
-     * @param next up to where they reflect the changes
+     * @param next the offset up to which they cover the changes
      * @param at when they were found or written
-     * @param notBefore when to try again what has failed
-     * @param isLate whether the first change that they lack is older than the interval
-     * @param isOld whether it is older than half the retention
+     * @param notBefore the earliest retry after a failure
+     * @param isLate whether the first uncovered change is older than the interval
+     * @param isOverdue whether it is older than half the retention
      */
-    private record Mark(long next, long at, long notBefore, boolean isLate, boolean isOld) {}
+    private record Progress(long next, long at, long notBefore, boolean isLate, boolean isOverdue) {}
 
-    Keeper(Clients clients, Layout layout, StateWriter writer, Rules rules, String protocol) {
+    Compactor(Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol) {
         this.clients = clients;
         this.layout = layout;
         this.writer = writer;
@@ -78,11 +79,11 @@ final class Keeper implements Runnable {
                 "group.id", layout.name() + ".keepers", "group.protocol", protocol, "auto.offset.reset", "latest"));
     }
 
-    /** The partitions whose states have stood still for half the time that changes are kept: the one thing to be alarmed by. */
+    /** Returns the partitions whose states have not advanced for half the retention. */
     Set<Integer> overdue() {
         Set<Integer> overdue = new HashSet<>();
-        marks.forEach((partition, mark) -> {
-            if (mark.isOld && owned.contains(partition)) {
+        progressByPartition.forEach((partition, progress) -> {
+            if (progress.isOverdue && owned.contains(partition)) {
                 overdue.add(partition);
             }
         });
@@ -101,7 +102,7 @@ final class Keeper implements Runnable {
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
                 for (TopicPartition each : partitions) {
                     owned.remove(each.partition());
-                    marks.remove(each.partition());
+                    progressByPartition.remove(each.partition());
                 }
             }
 
@@ -118,44 +119,44 @@ final class Keeper implements Runnable {
             try {
                 member.poll(POLL);
                 if (!owned.isEmpty()) {
-                    keep();
+                    compact();
                 }
             } catch (WakeupException woken) { // to end
             } catch (RuntimeException failure) { // the next round tries it again
-                note("the states of " + layout.name() + " cannot be written now", failure);
+                logFailure("the states of " + layout.name() + " cannot be written now", failure);
             }
         }
-        member.close(CloseOptions.timeout(LEAVING));
+        member.close(CloseOptions.timeout(CLOSE_TIMEOUT));
     }
 
-    private void keep() {
+    private void compact() {
         Set<TopicPartition> logs = new HashSet<>();
         owned.forEach(each -> logs.add(new TopicPartition(layout.changes(), each)));
         Map<TopicPartition, Long> ends = member.endOffsets(logs);
         for (Map.Entry<TopicPartition, Long> end : ends.entrySet()) {
             int partition = end.getKey().partition();
             if (!closed && owned.contains(partition)) {
-                Mark mark = marks.computeIfAbsent(partition, this::find);
-                if (isDue(mark, end.getValue() - mark.next)) {
-                    write(partition, mark);
-                    member.poll(Duration.ZERO); // the group takes a member for dead that does not ask
+                Progress progress = progressByPartition.computeIfAbsent(partition, this::find);
+                if (isDue(progress, end.getValue() - progress.next)) {
+                    write(partition, progress);
+                    member.poll(Duration.ZERO); // the group evicts a member that does not poll
                 }
             }
         }
     }
 
-    private boolean isDue(Mark mark, long news) {
+    private boolean isDue(Progress progress, long uncovered) {
         long now = System.nanoTime();
-        return news != 0
-                && now - mark.notBefore >= 0
-                && (news >= rules.changes()
-                        || news < 0 // the log has lost its end
-                        || mark.isLate
-                        || now - mark.at > TimeUnit.NANOSECONDS.convert(rules.interval()));
+        return uncovered != 0
+                && now - progress.notBefore >= 0
+                && (uncovered >= rules.changes()
+                        || uncovered < 0 // the log was truncated
+                        || progress.isLate
+                        || now - progress.at > TimeUnit.NANOSECONDS.convert(rules.interval()));
     }
 
-    /* By the age of the changes, not of this process: it may never run for a whole interval. */
-    private Mark find(int partition) {
+    /* Uses the age of the changes, not the uptime: a process may never run for a whole interval. */
+    private Progress find(int partition) {
         long now = System.nanoTime();
         long next;
         try {
@@ -167,13 +168,14 @@ final class Keeper implements Runnable {
             if (damaged.reason() != Reason.DATA_MISSING) {
                 throw damaged;
             }
-            note("the states of partition " + partition + " cannot be written", damaged);
-            return new Mark(0, now, now + RETRY_NANOS, true, true);
+            logFailure("the states of partition " + partition + " cannot be written", damaged);
+            return new Progress(0, now, now + RETRY_NANOS, true, true);
         }
-        return new Mark(next, now, now, next < firstYounger(partition, rules.interval()), isOld(partition, next));
+        return new Progress(
+                next, now, now, next < firstYounger(partition, rules.interval()), isOverdue(partition, next));
     }
 
-    private void write(int partition, Mark before) {
+    private void write(int partition, Progress before) {
         long next = before.next;
         try {
             next = writer.write(partition).next();
@@ -181,12 +183,12 @@ final class Keeper implements Runnable {
                 long expired = Math.min(next, firstYounger(partition, rules.retention()));
                 writer.deleteBefore(new TopicPartition(layout.changes(), partition), expired);
             }
-        } catch (InterruptedException interruption) { // this thread ends by being closed
+        } catch (InterruptedException interruption) { // only close() ends this thread
         } catch (Exception failure) {
-            note("the states of partition " + partition + " cannot be written now", failure);
+            logFailure("the states of partition " + partition + " cannot be written now", failure);
         }
-        boolean isOld = isOld(partition, next);
-        if (isOld && alarmed.add(partition)) {
+        boolean isOverdue = isOverdue(partition, next);
+        if (isOverdue && alarmed.add(partition)) {
             LOGGER.log(
                     Level.ERROR,
                     "the states of partition {0} of {1} have stood still for half the time that changes are kept: {2}."
@@ -195,15 +197,16 @@ final class Keeper implements Runnable {
                     layout.name(),
                     rules.deletes() ? "the topic grows until they move" : "older changes will be lost");
         }
-        if (!isOld) {
+        if (!isOverdue) {
             alarmed.remove(partition);
         }
         long now = System.nanoTime();
         boolean hasMoved = next != before.next;
-        marks.put(partition, new Mark(next, now, hasMoved ? now : now + RETRY_NANOS, !hasMoved, isOld));
+        progressByPartition.put(
+                partition, new Progress(next, now, hasMoved ? now : now + RETRY_NANOS, !hasMoved, isOverdue));
     }
 
-    private boolean isOld(int partition, long next) {
+    private boolean isOverdue(int partition, long next) {
         return next < firstYounger(partition, rules.retention().dividedBy(2));
     }
 
@@ -219,7 +222,7 @@ final class Keeper implements Runnable {
         });
     }
 
-    private void note(String problem, Exception failure) {
+    private void logFailure(String problem, Exception failure) {
         if (Long.bitCount(failures.incrementAndGet()) == 1 && !closed) {
             LOGGER.log(Level.WARNING, problem + " (" + failures + " times so far)", failure);
         }

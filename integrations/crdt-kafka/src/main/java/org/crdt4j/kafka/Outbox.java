@@ -19,16 +19,18 @@ import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the changes that are made in an open shard to its log, and knows which of them are there for certain. Thread-safe. */
-final class Outlet {
+/** Writes the local changes of an open shard to its partition, and tracks which are confirmed. Thread-safe. */
+final class Outbox {
 
-    /* A change is a record, and is confirmed when the instance has read it back: only then is it certain that its life counted. While many records
-     * wait for the broker's acknowledgement, further changes are collected in a pack, which goes when it is full or they have become fewer.
-     * If the producer's buffer is full, a change is too large, or a record was given up, the outlet is behind: all that has changed since the last
-     * confirmed change is written as a bundle, and then it goes on as before. No thread of the application waits for that. */
+    /* Each change is a record. It is confirmed when the instance reads it back, since only then is it certain that its epoch was
+     * not fenced. While many records are unacknowledged, further changes are collected in a pack, which is sent when it is full
+     * or the backlog shrinks.
+     *
+     * If the producer's buffer is full, a change is too large or a send fails, the outbox is behind: everything since the last
+     * confirmed change is written as one bundle, and then single records resume. No application thread waits for that. */
 
-    private static final int PACK_FROM = 8;
-    private static final int MOST_HELD_BYTES = 8 << 20;
+    private static final int MAX_UNACKNOWLEDGED = 8;
+    private static final int MAX_HELD_BYTES = 8 << 20;
 
     private record Waiting(long event, CompletableFuture<Void> future) {}
 
@@ -37,18 +39,18 @@ final class Outlet {
     private final Producer<byte[], byte[]> producer;
     private final Replica replica;
     private final ReplicaId identity;
-    private final int life;
+    private final int epochId;
     private final Runnable wakeWriter;
     private final Executor receipts;
 
-    /* held while a change is sent, so that changes reach the producer in their order; taken before this object's lock */
-    private final Object order = new Object();
+    /* Held during a send, so that changes reach the producer in order. Taken before this object's lock. */
+    private final Object sendLock = new Object();
 
     /* guarded by order */
     private final Pack pack = new Pack();
     private int unacknowledged;
 
-    /* the last numbers of the records that are on their way, in their order */
+    /* the last event number of each record in flight, in order */
     private final Deque<Long> sent = new ArrayDeque<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long taken;
@@ -56,18 +58,18 @@ final class Outlet {
     private long dropped;
     private boolean behind;
 
-    /* changes made while a bundle is written, which follow it one by one; null if they are too many, or no bundle is written */
+    /* Changes made while a bundle is written, to be sent after it. Null if there are too many, or no bundle is being written. */
     private @Nullable List<LocalEvent> held;
     private long heldBytes;
-    private @Nullable VersionVector lostSince;
-    private @Nullable RuntimeException over;
+    private @Nullable VersionVector truncatedSince;
+    private @Nullable RuntimeException stopReason;
 
-    Outlet(
+    Outbox(
             int partition,
             String topic,
             Producer<byte[], byte[]> producer,
             Replica replica,
-            int life,
+            int epochId,
             Runnable wakeWriter,
             Executor receipts) {
         this.receipts = receipts;
@@ -76,15 +78,15 @@ final class Outlet {
         this.producer = producer;
         this.replica = replica;
         this.identity = replica.id();
-        this.life = life;
+        this.epochId = epochId;
         this.wakeWriter = wakeWriter;
         taken = replica.version().get(identity);
         confirmed = taken;
     }
 
-    /** Takes a change that was made here; they come in their order. */
+    /** Sends a local change. Changes arrive in order. */
     void take(LocalEvent event) {
-        synchronized (order) {
+        synchronized (sendLock) {
             if (!accept(event)) {
                 return;
             }
@@ -92,24 +94,24 @@ final class Outlet {
             if (!pack.hasRoomFor(message)) {
                 sendPack();
             }
-            if (pack.hasRoomFor(message) && (unacknowledged >= PACK_FROM || !pack.isEmpty())) {
+            if (pack.hasRoomFor(message) && (unacknowledged >= MAX_UNACKNOWLEDGED || !pack.isEmpty())) {
                 pack.add(message, event.last());
             } else {
-                send(ChangeKey.ofChange(life, event.last()), event.last(), message);
+                send(ChangeKey.ofChange(epochId, event.last()), event.last(), message);
             }
         }
     }
 
-    /* whether it is to be sent; otherwise a bundle has it */
+    /* Returns whether to send the change; otherwise a bundle covers it. */
     private synchronized boolean accept(LocalEvent event) {
-        if (over != null || event.last() <= taken) {
+        if (stopReason != null || event.last() <= taken) {
             return false;
         }
         boolean follows = event.first() <= taken + 1 && event.origin().equals(identity);
         taken = event.last();
         if (behind) {
             hold(event);
-        } else if (!follows || !event.isWhole() || event.message().length > Bundle.MOST_BYTES) {
+        } else if (!follows || !event.isWhole() || event.message().length > Bundle.MAX_BYTES) {
             fallBehind();
         }
         return !behind;
@@ -117,7 +119,7 @@ final class Outlet {
 
     private void hold(LocalEvent event) {
         heldBytes += event.message().length;
-        if (heldBytes > MOST_HELD_BYTES) {
+        if (heldBytes > MAX_HELD_BYTES) {
             held = null;
         } else if (held != null) {
             held.add(event);
@@ -126,13 +128,13 @@ final class Outlet {
 
     private void sendPack() {
         if (!pack.isEmpty()) {
-            send(ChangeKey.ofPack(life, pack.last()), pack.last(), pack.take());
+            send(ChangeKey.ofPack(epochId, pack.last()), pack.last(), pack.take());
         }
     }
 
     private void send(byte[] key, long last, byte[] value) {
         synchronized (this) {
-            if (behind || over != null) {
+            if (behind || stopReason != null) {
                 return; // it would follow a gap
             }
             sent.add(last);
@@ -140,25 +142,25 @@ final class Outlet {
         unacknowledged++;
         try {
             var unused = producer.send(
-                    new ProducerRecord<>(topic, partition, key, value), (place, failure) -> acknowledged(failure));
+                    new ProducerRecord<>(topic, partition, key, value), (metadata, failure) -> acknowledged(failure));
         } catch (RuntimeException refusal) { // as when this thread is interrupted
             acknowledged(refusal);
         }
     }
 
     private void acknowledged(@Nullable Exception failure) {
-        synchronized (order) {
+        synchronized (sendLock) {
             unacknowledged--;
             if (failure != null) {
                 fallBehind();
             }
-            if (unacknowledged < PACK_FROM) {
+            if (unacknowledged < MAX_UNACKNOWLEDGED) {
                 sendPack();
             }
         }
     }
 
-    /** Has all changes that are not confirmed written as a bundle. */
+    /** Requests a bundle of all unconfirmed changes. */
     void fallBehind() {
         synchronized (this) {
             behind = true;
@@ -167,10 +169,10 @@ final class Outlet {
         wakeWriter.run();
     }
 
-    /** Has everything written again that is newer than a version: the log has lost its end. */
+    /** Requests a bundle of everything newer than a version, because the log was truncated. */
     void repair(VersionVector since) {
         synchronized (this) {
-            lostSince = lostSince == null ? since : lostSince.meet(since);
+            truncatedSince = truncatedSince == null ? since : truncatedSince.meet(since);
         }
         fallBehind();
     }
@@ -182,7 +184,7 @@ final class Outlet {
             dropped = droppedNow;
             fallBehind();
         }
-        return behind && over == null;
+        return behind && stopReason == null;
     }
 
     /** Writes what has changed since the last confirmed change as one bundle. */
@@ -192,26 +194,26 @@ final class Outlet {
         synchronized (this) {
             held = new ArrayList<>();
             heldBytes = 0;
-            lost = lostSince;
+            lost = truncatedSince;
             from = confirmed;
         }
         VersionVector version = replica.version();
         long last = version.get(identity);
         Iterator<byte[]> messages = replica.messagesSince(lost == null ? lowered(version, from) : lost);
-        byte[] birth = lost == null ? null : ChangeKey.ofBirth(identity, life); // that may be lost as well
-        writer.write(partition, birth, ChangeKey.ofChange(life, last), messages);
-        synchronized (order) {
+        byte[] epochKey = lost == null ? null : ChangeKey.ofEpoch(identity, epochId); // it may have been truncated too
+        writer.write(partition, epochKey, ChangeKey.ofChange(epochId, last), messages);
+        synchronized (sendLock) {
             byte[] unused = pack.take(); // the bundle has these changes
             release(last, lost).forEach(this::take);
         }
     }
 
-    /* Goes back to single records after a bundle if that is possible, and returns the changes that have to be taken again. */
+    /* Resumes single records after a bundle if possible, and returns the held changes. */
     private synchronized List<LocalEvent> release(long last, @Nullable VersionVector repaired) {
         List<LocalEvent> rest = held;
         held = null;
-        lostSince = Objects.equals(lostSince, repaired) ? null : lostSince;
-        if (rest == null || lostSince != null) {
+        truncatedSince = Objects.equals(truncatedSince, repaired) ? null : truncatedSince;
+        if (rest == null || truncatedSince != null) {
             return List.of();
         }
         behind = false;
@@ -219,7 +221,7 @@ final class Outlet {
         return rest;
     }
 
-    /* with what all readers have at this place of the log */
+    /* Returns the version that all readers have at this offset. */
     private VersionVector lowered(VersionVector version, long event) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         version.forEach((origin, number) -> {
@@ -231,7 +233,7 @@ final class Outlet {
         return VersionVector.copyOf(entries);
     }
 
-    /** Notes that a change was read back, and counts. */
+    /** Confirms a change that was read back and is not fenced. */
     void readBack(long event, boolean isBundle) {
         List<Waiting> done = new ArrayList<>();
         synchronized (this) {
@@ -243,7 +245,7 @@ final class Outlet {
             } else if (!sent.isEmpty() && sent.peek() == event) {
                 sent.remove();
                 confirmed = event;
-            } // otherwise one before it was given up, and a bundle will bring both
+            } // otherwise an earlier send failed, and a bundle will cover both
             while (!waiting.isEmpty() && waiting.peek().event <= confirmed) {
                 done.add(waiting.remove());
             }
@@ -251,15 +253,15 @@ final class Outlet {
         done.forEach(each -> each.future.completeAsync(() -> null, receipts));
     }
 
-    /** Completes when all changes are in the log that were made here so far. */
+    /** Returns a future that completes when all local changes so far are confirmed. */
     CompletableFuture<Void> confirmation() {
         long last = replica.version().get(identity);
         synchronized (this) {
             if (last <= confirmed) {
                 return CompletableFuture.completedFuture(null);
             }
-            if (over != null) {
-                return CompletableFuture.failedFuture(over);
+            if (stopReason != null) {
+                return CompletableFuture.failedFuture(stopReason);
             }
             Waiting added = new Waiting(last, new CompletableFuture<>());
             waiting.add(added);
@@ -267,7 +269,7 @@ final class Outlet {
         }
     }
 
-    /** Whether all changes are in the log that were made here. */
+    /** Returns whether all local changes are confirmed. */
     boolean isConfirmed() {
         long last = replica.version().get(identity);
         synchronized (this) {
@@ -275,23 +277,23 @@ final class Outlet {
         }
     }
 
-    /** How many numbers of own changes are not confirmed. */
+    /** Returns the number of unconfirmed local events. */
     synchronized long unconfirmed() {
         return Math.max(0, taken - confirmed);
     }
 
-    /** Ends it: what is not confirmed by now never will be. */
+    /** Stops sending and fails all pending confirmations. */
     void end(RuntimeException reason) {
         List<Waiting> lost;
         synchronized (this) {
-            if (over != null) {
+            if (stopReason != null) {
                 return;
             }
-            over = reason;
+            stopReason = reason;
             lost = List.copyOf(waiting);
             waiting.clear();
         }
-        /* not by this thread, since the application may go on with it */
+        /* in another thread, since completion runs application code */
         lost.forEach(each -> each.future.completeAsync(
                 () -> {
                     throw reason;

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * Where everything is.
+ * Topic names and the mapping of objects to partitions.
  *
- * @param name how the names of the topics begin
- * @param shards over how many partitions the objects are spread
- * @param together gives the part of an object's name that decides about its shard
- * @param patience how long to wait for brokers
+ * @param name the prefix of the topic names
+ * @param shards the number of partitions in use
+ * @param together returns the part of an object's name that selects its shard
+ * @param timeout how long to wait for brokers
  */
-record Layout(String name, int shards, UnaryOperator<String> together, Duration patience) {
+record TopicLayout(String name, int shards, UnaryOperator<String> together, Duration timeout) {
 
     String changes() {
         return name + ".changes";
@@ -26,17 +26,17 @@ record Layout(String name, int shards, UnaryOperator<String> together, Duration 
         return name + ".states";
     }
 
-    /** The partition of an object. The hash is part of the format: with another one, objects would not be found again. */
+    /** Returns the partition of an object. The hash is part of the stored format and must never change. */
     int partitionOf(String object) {
-        int hash = together.apply(object).hashCode(); // the same in every release of Java, and kept by the string
+        int hash = together.apply(object).hashCode(); // specified by Java, and cached by the string
         hash = (hash ^ hash >>> 16)
                 * 0x85ebca6b; // the finalizer of MurmurHash3, since similar names have similar hashes
         hash = (hash ^ hash >>> 13) * 0xc2b2ae35;
         return Math.floorMod(hash ^ hash >>> 16, shards);
     }
 
-    /** A number for a name, the same after a restart. */
-    static long numberOf(String instance) {
+    /** Returns a stable hash of an instance name. */
+    static long hashOf(String instance) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(instance.getBytes(StandardCharsets.UTF_8));
             return ByteBuffer.wrap(hash).getLong();

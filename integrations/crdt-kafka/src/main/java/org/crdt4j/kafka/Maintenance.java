@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Does what no thread of the application should wait for: writes bundles for shards that are behind, opens those again whose identity is gone, closes
- * idle ones, and drops what has been empty for long. Has a thread of its own.
+ * Background work: writes bundles for shards that are behind, reopens displaced shards, evicts idle ones, and collects empty
+ * objects. Runs in its own thread.
  */
-final class Upkeep implements Runnable {
+final class Maintenance implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final long PAUSE_MILLIS = 200;
@@ -26,7 +26,7 @@ final class Upkeep implements Runnable {
     private boolean failing;
     final AtomicLong bundles = new AtomicLong();
 
-    Upkeep(Shards shards, BundleWriter writer, boolean hadEarlierProcess) {
+    Maintenance(Shards shards, BundleWriter writer, boolean hadEarlierProcess) {
         this.hadEarlierProcess = hadEarlierProcess;
         this.shards = shards;
         this.writer = writer;
@@ -49,11 +49,11 @@ final class Upkeep implements Runnable {
         while (!closed) {
             boolean isDone = true;
             for (Shard shard : shards.all()) {
-                if (!closed && !shard.isDisplaced() && shard.outlet().isBehind()) {
+                if (!closed && !shard.isDisplaced() && shard.outbox().isBehind()) {
                     isDone &= attempt("changes cannot be written", () -> write(shard));
                 }
             }
-            attempt("a shard cannot be opened again", shards::settle);
+            attempt("a shard cannot be opened again", shards::reopenDisplaced);
             attempt("shards cannot be closed", shards::trim);
             collect();
             await(isDone);
@@ -63,14 +63,14 @@ final class Upkeep implements Runnable {
 
     /* one bundle a round, so that a busy shard does not hold up the others */
     private void write(Shard shard) {
-        shard.outlet().catchUp(writer);
+        shard.outbox().catchUp(writer);
         bundles.incrementAndGet();
-        if (shard.outlet().isBehind()) {
+        if (shard.outbox().isBehind()) {
             wake();
         }
     }
 
-    /* with gossip, the digests for peers do it */
+    /* Making a digest collects empty objects; with gossip that happens regularly anyway. */
     private void collect() {
         if (System.nanoTime() - collectedAt > COLLECT_NANOS) {
             collectedAt = System.nanoTime();
@@ -94,7 +94,7 @@ final class Upkeep implements Runnable {
         }
     }
 
-    /* what has failed is tried again after a pause */
+    /* After a failure, always pauses before the retry. */
     private void await(boolean isDone) {
         try {
             if (!isDone) {
@@ -103,7 +103,7 @@ final class Upkeep implements Runnable {
             if (!closed && wanted.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 wanted.drainPermits();
             }
-        } catch (InterruptedException interruption) { // this thread ends by being closed
+        } catch (InterruptedException interruption) { // only close() ends this thread
         }
     }
 }
