@@ -350,7 +350,9 @@ final class BuiltinCosts {
                 .query(
                         "length, charAt and a cursor",
                         text -> use(text.length(), text.charAt(7), text.indexOf(text.cursor(7))));
-        handle(Text.type(), ReplicaObjects::text, (text, n) -> text.append(LINE))
+        // The middle of the large text has four million characters: so many leaves that one array of them shows.
+        String paragraph = LINE.repeat(20);
+        handle(Text.type(), ReplicaObjects::text, (text, n) -> text.append(n >= 1_000 && n < 7_000 ? paragraph : LINE))
                 .change("keystroke and undo", (text, n) -> {
                     text.insert(n * WIDTH, "x");
                     text.undo();
