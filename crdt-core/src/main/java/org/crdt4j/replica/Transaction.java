@@ -31,7 +31,6 @@ public final class Transaction implements ReplicaObjects {
     private final Draft draft;
     private final Object lock;
     private final ObjectLookup lookup;
-    private final Admission admission;
     private final Consumer<String> names;
     private final Access access = new Access();
 
@@ -40,7 +39,6 @@ public final class Transaction implements ReplicaObjects {
         this.draft = draft;
         this.lock = lock;
         this.lookup = lookup;
-        this.admission = lookup.admission("");
         this.names = names;
     }
 
@@ -100,7 +98,7 @@ public final class Transaction implements ReplicaObjects {
 
         @Override
         public Admission admission(String object) {
-            return admission.of(object);
+            return lookup.admission(object);
         }
 
         @Override

@@ -59,11 +59,6 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         }
     };
 
-    /** Returns the admission for another object. */
-    public Admission of(String name) {
-        return new Admission(codec, clock, id, name);
-    }
-
     /** Rejects a value that is too large or whose class the codec does not know. Returns whether it is known to be short. */
     @Override
     public boolean checkValue(@Nullable Object value) {

@@ -4,7 +4,6 @@ package org.crdt4j.replica.write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -421,21 +420,25 @@ public final class Updates {
     private List<Part<?, ?, ?>> parts(Draft draft, long eventBefore) {
         List<Part<?, ?, ?>> parts = new ArrayList<>();
         for (Draft.Change<?, ?, ?> change : draft.changes()) {
-            part(change, eventBefore).ifPresent(parts::add);
+            Part<?, ?, ?> part = part(change, eventBefore);
+            if (part != null) {
+                parts.add(part);
+            }
         }
         return parts;
     }
 
-    private <T extends Crdt<D, C>, D extends Delta<D>, C> Optional<Part<T, D, C>> part(
+    /* returns null if the object is unchanged */
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable Part<T, D, C> part(
             Draft.Change<T, D, C> change, long eventBefore) {
         D delta = change.delta();
         long minted = change.copy.clock().max(state.id());
         if (minted > eventBefore) {
-            return Optional.of(new Part<>(change.entry, delta, minted));
+            return new Part<>(change.entry, delta, minted);
         }
         return delta.isBottom()
-                ? Optional.empty()
-                : Optional.of(new Part<>(change.entry, delta, state.identity().nextEvent()));
+                ? null
+                : new Part<>(change.entry, delta, state.identity().nextEvent());
     }
 
     private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
