@@ -84,7 +84,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /* not null from the first expire() of an object over an existing store until its entries are watched */
     private @Nullable Unwatched<K, V> unwatched;
 
-    /* The keys whose newest write has expired, with that write. Unlike the watches, this can be counted and shared with snapshots. */
+    /* The keys whose newest write has expired, with that write. Unlike the watches, this can be counted and shared with snapshots. A copy has no watches for the keys that it inherits here. */
     private DotMap<K, DotSet> hidden = DotMap.empty();
     private @Nullable Owner hiddenOwner;
 
@@ -166,6 +166,13 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
                         () -> size);
     }
 
+    /** {@return a map with the same entries in another context, in O(1)} What has expired here has expired there; other leases begin again. */
+    public ExpiringMap<K, V> copyIn(ReplicaContext context) {
+        ExpiringMap<K, V> copy = new ExpiringMap<>(context, frozenStore());
+        copy.hidden = frozenHidden();
+        return copy;
+    }
+
     private DotMap<K, DotSet> frozenHidden() {
         hiddenOwner = null;
         return hidden;
@@ -192,12 +199,13 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     }
 
     private boolean isExpired(Object key, @Nullable DotFun<Stamped<Leased<V>>> writes) {
+        if (writes == null || writes.isEmpty()) {
+            return false;
+        }
         Watch<K> watch = watches.get(key);
-        return watch != null
-                && watch.expired
-                && writes != null
-                && !writes.isEmpty()
-                && watch.write.equals(newest(writes));
+        return watch == null
+                ? !hidden.isEmpty() && DotSet.of(newest(writes)).equals(hidden.get(key))
+                : watch.expired && watch.write.equals(newest(writes));
     }
 
     /**
@@ -282,7 +290,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         }
         Dot write = newest(writes);
         Watch<K> known = watches.get(key);
-        if (known == null || !known.write.equals(write)) {
+        if (known == null ? !isExpired(key, writes) : !known.write.equals(write)) {
             long lease = present.get().leaseMillis() * NANOS_PER_MILLI;
             Watch<K> begun = new Watch<>(key, write, beginOfLease(key, write) + lease);
             unhide(key, watches.put(key, begun));
@@ -306,7 +314,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     }
 
     private void unhide(K key, @Nullable Watch<K> ended) {
-        if (ended != null && ended.expired) {
+        if (ended == null ? hidden.containsKey(key) : ended.expired) {
             hide(key, DotSet.empty());
         }
     }
@@ -422,7 +430,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             boolean isPresent = LastWriterWins.value(writes).isPresent();
             Watch<K> watch = watches.get(key);
             boolean isWatched = watch != null && watch.write.equals(newest(writes));
-            if (allWatched && isPresent != isWatched) {
+            if (allWatched && isPresent != isWatched && !isExpired(key, writes)) {
                 throw new IllegalStateException("the entry of " + key + " is watched: " + isWatched);
             }
         });

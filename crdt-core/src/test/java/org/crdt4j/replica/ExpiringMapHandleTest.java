@@ -117,4 +117,27 @@ class ExpiringMapHandleTest {
         assertThrows(NullPointerException.class, () -> present.get(null));
         assertEquals(VersionVector.empty(), eu.version());
     }
+
+    @Test
+    void expiredEntries_stayExpiredInATransaction() {
+        ReplicatedExpiringMap<String, String> present = eu.expiringMap("present");
+        present.put("ann", "here", LEASE);
+        present.put("bob", "here", LEASE);
+        present.put("eve", "here", LEASE.multipliedBy(2));
+        nanos += LEASE.toNanos();
+        present.expire();
+
+        eu.update(transaction -> {
+            ReplicatedExpiringMap<String, String> inside = transaction.expiringMap("present");
+            inside.put("bob", "back", LEASE);
+            inside.renew("ann");
+            assertEquals(Map.of("bob", "back", "eve", "here"), inside.snapshot());
+            assertEquals(2, inside.size());
+            inside.removeExpired();
+        });
+        Talk.exchange(eu, us);
+
+        assertEquals(Map.of("bob", "back", "eve", "here"), present.snapshot());
+        assertEquals(Set.of("bob", "eve"), us.expiringMap("present").snapshot().keySet());
+    }
 }

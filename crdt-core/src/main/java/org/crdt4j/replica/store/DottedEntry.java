@@ -158,9 +158,14 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits().listedRuns(), this::forEachDot);
     }
 
+    /* only the live map knows which entries have expired */
     @Override
+    @SuppressWarnings("unchecked")
     public ObjectEntry<T, Causal<S>, C> copy(ReplicaContext context) {
-        return with(frozenStore(), context);
+        T copied = hold(live -> live instanceof ExpiringMap<?, ?> map
+                ? (T) map.copyIn(context)
+                : causalType().over(context, live.frozenStore()));
+        return new DottedEntry<>(name(), causalType(), copied, context);
     }
 
     @Override
@@ -175,7 +180,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         return new DottedEntry<>(name(), causalType(), copied, context);
     }
 
-    /* only the live map knows which entries have expired */
+    /* the value of an expiring map depends on the time too */
     @Override
     public boolean canBeCopied() {
         return !(crdt() instanceof ExpiringMap<?, ?>);
