@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import java.io.Serializable;
 import java.util.AbstractSet;
 import java.util.ConcurrentModificationException;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.NoSuchElementException;
 import java.util.function.IntFunction;
 
 /** A live view of the rows of a dot map. Its iterators fail if keys are added or removed. */
-abstract class RowView<T> extends AbstractSet<T> {
+abstract class RowView<T> extends AbstractSet<T> implements Serializable {
 
-    private final DotMap<?, ?> map;
-    private final IntFunction<T> cell;
+    private static final long serialVersionUID = 1L;
+
+    private final transient DotMap<?, ?> map;
+    private final transient IntFunction<T> cell;
 
     RowView(DotMap<?, ?> map, IntFunction<T> cell) {
         this.map = map;
@@ -45,5 +49,9 @@ abstract class RowView<T> extends AbstractSet<T> {
                 return cell.apply(row++);
             }
         };
+    }
+
+    final Object writeReplace() {
+        return new LinkedHashSet<>(this);
     }
 }

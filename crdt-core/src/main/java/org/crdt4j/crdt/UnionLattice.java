@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import java.io.Serializable;
 import java.util.AbstractSet;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,11 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
     }
 
     /** The result of a join, which shares its elements with later ones. */
-    private static final class Union<E> extends AbstractSet<E> {
+    private static final class Union<E> extends AbstractSet<E> implements Serializable {
 
-        private final Map<E, Boolean> elements;
+        private static final long serialVersionUID = 1L;
+
+        private final transient Map<E, Boolean> elements;
 
         Union(Map<E, Boolean> elements) {
             this.elements = elements;
@@ -59,6 +63,10 @@ record UnionLattice<E>() implements Lattice<Set<E>> {
         @Override
         public boolean contains(Object element) {
             return elements.containsKey(element);
+        }
+
+        private Object writeReplace() {
+            return new HashSet<>(this);
         }
     }
 

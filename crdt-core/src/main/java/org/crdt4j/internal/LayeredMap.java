@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
+import java.io.Serializable;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -127,7 +128,9 @@ public final class LayeredMap<K, V> {
     }
 
     /** The entries of one layer and of those below it. */
-    private static final class Layer<K, V> extends AbstractMap<K, V> {
+    private static final class Layer<K, V> extends AbstractMap<K, V> implements Serializable {
+
+        private static final long serialVersionUID = 1L;
 
         final Map<K, @Nullable V> entries;
         final @Nullable Layer<K, V> below;
@@ -163,6 +166,10 @@ public final class LayeredMap<K, V> {
         @Override
         public Set<Entry<K, V>> entrySet() {
             return new LiveSet<>(() -> new Entries<>(this), this::size, this::hasEntry);
+        }
+
+        private Object writeReplace() {
+            return new HashMap<>(this);
         }
 
         private boolean hasEntry(Object object) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.internal;
 
+import java.io.Serializable;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the elements, which are never null
  */
-public final class PersistentSet<E> extends AbstractSet<E> {
+public final class PersistentSet<E> extends AbstractSet<E> implements Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     private static final PersistentSet<?> EMPTY = new PersistentSet<>(SortedTree.<Integer, Set<Object>>empty(), 0);
 
-    private final SortedTree<Integer, Set<E>> byHash;
-    private final int size;
+    private final transient SortedTree<Integer, Set<E>> byHash;
+    private final transient int size;
 
     private PersistentSet(SortedTree<Integer, Set<E>> byHash, int size) {
         this.byHash = byHash;
@@ -128,5 +131,9 @@ public final class PersistentSet<E> extends AbstractSet<E> {
                 return rest.next();
             }
         };
+    }
+
+    private Object writeReplace() {
+        return new HashSet<>(this);
     }
 }

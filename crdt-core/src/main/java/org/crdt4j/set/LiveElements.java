@@ -56,7 +56,9 @@ final class LiveElements<E> {
     Elements<E> snapshot() {
         Elements<E> taken = snapshot;
         if (taken == null) {
-            taken = Elements.wrap(elements.snapshot().keySet());
+            Set<E> keys = elements.snapshot().keySet();
+            taken = Elements.wrap(
+                    new LiveSet<>(keys, keys::size, keys::contains)); // unlike a key set, this is serialisable
             snapshot = taken;
         }
         return taken;

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -176,5 +180,29 @@ class ReplicaViewsTest {
         assertEquals(0, tags.size());
         tags.add("b");
         assertEquals(Set.of("b"), tags.snapshot());
+    }
+
+    @Test
+    void snapshotsThatShareTheirContent_areSerialisable() throws Exception {
+        replica.growOnlySet("seen").add("a");
+        replica.twoPhaseSet("used").add("b");
+        replica.map("prices").put("c", 1);
+        replica.counterMap("counts").increment("d");
+        replica.confirmationSet("paid").confirm("e");
+        replica.multiMap("tags").put("f", "g");
+        List<Object> snapshots = List.of(
+                replica.growOnlySet("seen").snapshot(),
+                replica.twoPhaseSet("used").snapshot(),
+                replica.map("prices").snapshot(),
+                replica.counterMap("counts").snapshot(),
+                replica.confirmationSet("paid").confirmation().confirmed(),
+                replica.multiMap("tags").view().get("f"));
+
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+            out.writeObject(snapshots);
+        }
+
+        assertEquals(snapshots, new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject());
     }
 }
