@@ -13,17 +13,20 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
+import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.flag.GrowOnlyFlag;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.register.ExtremeRegister;
+import org.crdt4j.register.StageRegister;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
@@ -234,7 +237,10 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Whether a row for a peer that is slightly behind may cost more than a number of dots do. Visits no more than that. */
     public boolean isRowCostly(int dots) {
         if (crdt instanceof OperationObject<?, ?, ?, ?>
-                || crdt instanceof LatticeCrdt<?, ?>
+                || crdt instanceof ExtremeRegister<?>
+                || crdt instanceof StageRegister
+                || crdt instanceof GrowOnlyFlag
+                || crdt instanceof BoundedCounter
                 || crdt instanceof GrowOnlyCounter
                 || crdt instanceof PnCounter) {
             return false; // operations are sent in part, and single values stay small
