@@ -18,16 +18,10 @@ final class MapView<K, V> extends AbstractMap<K, V> {
     private final Function<Object, Optional<V>> values;
     private final Predicate<Object> contains;
     private final IntSupplier size;
-    private final Supplier<Set<K>> keys;
     private final Supplier<Map<K, V>> snapshot;
 
     MapView(Function<Object, Optional<V>> values, IntSupplier size, Supplier<Map<K, V>> snapshot) {
-        this(
-                values,
-                key -> values.apply(key).isPresent(),
-                size,
-                () -> snapshot.get().keySet(),
-                snapshot);
+        this(values, key -> values.apply(key).isPresent(), size, snapshot);
     }
 
     /** Creates a view of a map whose keys are cheaper to read than its values. */
@@ -35,11 +29,9 @@ final class MapView<K, V> extends AbstractMap<K, V> {
             Function<Object, Optional<V>> values,
             Predicate<Object> contains,
             IntSupplier size,
-            Supplier<Set<K>> keys,
             Supplier<Map<K, V>> snapshot) {
         this.values = values;
         this.contains = contains;
-        this.keys = keys;
         this.size = size;
         this.snapshot = snapshot;
     }
@@ -66,7 +58,7 @@ final class MapView<K, V> extends AbstractMap<K, V> {
 
     @Override
     public Set<K> keySet() {
-        return keys.get();
+        return snapshot.get().keySet();
     }
 
     @Override

@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.MapChange;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.ObservedRemoveMap;
 
 /**
@@ -46,10 +53,6 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
      * @return the result, empty if the key is absent
      */
     public abstract <R> Optional<R> read(Object key, Function<? super T, ? extends R> query);
-
-    /** Returns a live view. Its {@code values()} and {@code entrySet()} read every child, like {@link #snapshot}. */
-    @Override
-    public abstract Map<K, Object> view();
 
     @Override
     public abstract boolean containsKey(Object key);
@@ -126,12 +129,19 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
 
         @Override
         public Map<K, Object> view() {
-            return new MapView<>(
-                    key -> read(key, Crdt::value),
-                    this::containsKey,
-                    this::size,
-                    () -> object.ask(ObservedRemoveMap::keys),
-                    this::snapshot);
+            return new MapView<>(key -> read(key, Crdt::value), this::containsKey, this::size, this::lazySnapshot);
+        }
+
+        /* Takes O(1): the value of a child is read when it is asked for, from a map over the frozen store that no replica knows. */
+        @SuppressWarnings("unchecked") // the type of a causal object is causal
+        private Map<K, Object> lazySnapshot() {
+            Causal<DotMap<K, KeyStore<S>>> state = object.ask(ObservedRemoveMap::state);
+            ReplicaContext context = ReplicaContext.of(object.admission().id(), new HybridClock(() -> Instant.EPOCH));
+            context.context().addAll(state.context());
+            var type = (CausalType<ObservedRemoveMap<K, T, S, C>, DotMap<K, KeyStore<S>>, ?>) (Object) object.type();
+            ObservedRemoveMap<K, T, S, C> frozen = type.over(context, state.store());
+            return state.store()
+                    .asMap((key, entry) -> frozen.read(key, Crdt::value).orElse(null), frozen.keys()::size);
         }
 
         @Override
