@@ -232,7 +232,7 @@ public final class Updates {
                 entry.type(),
                 delta,
                 state.codec().plain());
-        apply(step, delta);
+        state.recordLocal(entry, delta, step.eventBefore, step.clockBefore); // published at the end of the update
         commit(step.first(), event, digest);
         return true;
     }
