@@ -25,19 +25,16 @@
     </developer>
   </developers>
 
+  <!-- What is published. The profile "unpublished" has the other modules. -->
   <modules>
-    <module>tools/crdt4j-bom</module>
     <module>crdt-core</module>
-    <module>checks/format</module>
-    <module>tools/crdt-testkit</module>
     <module>crdt-net</module>
+    <module>integrations/crdt-kafka</module>
     <module>integrations/crdt-yjs</module>
     <module>integrations/crdt4j-spring-boot-starter</module>
-    <module>integrations/crdt-kafka</module>
     <module>tools/crdt-inspector</module>
-    <module>examples</module>
-    <module>checks/released</module>
-    <module>benchmarks</module>
+    <module>tools/crdt-testkit</module>
+    <module>tools/crdt4j-bom</module>
   </modules>
 
   <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
@@ -64,8 +61,10 @@
     <!-- A fixed time in the archives: the same sources give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- How often tests repeat what is random, see org.crdt4j.house.Scale. -->
-    <crdt4j.scale>1</crdt4j.scale>
+    <!-- The share of their random cases that tests run, see org.crdt4j.house.Scale. The profile "full" runs all. -->
+    <crdt4j.scale>0.3</crdt4j.scale>
+    <!-- Tags of tests. The profile "full" runs the slow ones, and "browser" those that need Chromium. -->
+    <tests.excluded>browser | slow</tests.excluded>
 
     <!-- The compiler checks Javadoc comments in every build; -Dmaven.javadoc.skip=false also makes the jars. -->
     <doclint>all/protected,-missing</doclint>
@@ -123,7 +122,6 @@
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
     <pitest-maven.version>1.30.0</pitest-maven.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
@@ -339,7 +337,7 @@
               <configuration>
                 <!-- Tests are compiled and run on the class path: they share packages with the code they test. -->
                 <useModulePath>false</useModulePath>
-                <!-- Error Prone would take as long as compiling them: the profile "thorough" has it. -->
+                <!-- Error Prone would take as long as compiling them: the profile "full" has it. -->
                 <compilerArgs combine.self="override">
                   <arg>${lint}</arg>
                   <arg>-Werror</arg>
@@ -360,6 +358,7 @@
             </systemPropertyVariables>
             <!-- Test classes run in several processes, each class in one. -->
             <forkCount>${tests.processes}</forkCount>
+            <excludedGroups>${tests.excluded}</excludedGroups>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <properties>
@@ -451,11 +450,6 @@
           <version>${maven-enforcer-plugin.version}</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>${maven-toolchains-plugin.version}</version>
-        </plugin>
-        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>${build-helper-maven-plugin.version}</version>
@@ -530,6 +524,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>unpublished</id>
+      <activation>
+        <property>
+          <name>!quickly</name>
+        </property>
+      </activation>
+      <modules>
+        <module>checks/format</module>
+        <module>examples</module>
+        <module>checks/released</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- For users: mvn install -Dquickly builds only the published modules, without tests and linters. -->
+      <id>quickly</id>
+      <activation>
+        <property>
+          <name>quickly</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.self="override"/>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <!--
         What Maven Central takes: mvn -Prelease deploy. It makes target/central-publishing/central-bundle.zip, which the owner
@@ -623,20 +657,24 @@
       </build>
     </profile>
     <profile>
-      <!--
-        What takes too long for each build: twenty times as many histories, schedules, mutants and kills, sets of ten million elements,
-        the module "stress", and all tests once more on a second JDK.
-      -->
-      <id>thorough</id>
-      <modules>
-        <module>checks/stress</module>
-      </modules>
+      <!-- A test that is named with -Dtest runs in full, even a slow one. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <crdt4j.scale>20</crdt4j.scale>
-        <coverage.argLine>-Xmx6g</coverage.argLine>
-        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
-        <!-- "none" leaves the second run out. -->
-        <secondJdk>25</secondJdk>
+        <crdt4j.scale>1</crdt4j.scale>
+        <tests.excluded>browser</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What the CI checks: the slow tests too, all random cases, and Error Prone on the tests. -->
+      <id>full</id>
+      <properties>
+        <crdt4j.scale>1</crdt4j.scale>
+        <tests.excluded>browser</tests.excluded>
       </properties>
       <build>
         <plugins>
@@ -653,106 +691,28 @@
                     <arg>-Werror</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <!-- Looks where JDKs usually are (JAVA*_HOME, package and version managers) and lists them in a file. -->
-              <execution>
-                <id>list-jdks</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>generate-jdk-toolchains-xml</goal>
-                </goals>
-                <configuration>
-                  <file>${project.build.directory}/jdks.xml</file>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <!-- select-jdk-toolchain would fail where there is no such JDK, and would change the compiler's JDK too. -->
-              <execution>
-                <id>find-second-jdk</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>bsh-property</goal>
-                </goals>
-                <configuration>
-                  <source><![CDATA[
-                    wanted = project.getProperties().getProperty("secondJdk");
-                    if (session.getUserProperties().containsKey("secondJdk")) {
-                        wanted = session.getUserProperties().getProperty("secondJdk");
-                    }
-                    home = null;
-                    jdks = new String(
-                            new java.io.FileInputStream(project.getBuild().getDirectory() + "/jdks.xml").readAllBytes(),
-                            "UTF-8");
-                    candidates = jdks.split("<toolchain>");
-                    for (i = 1; i < candidates.length && home == null; i++) {
-                        at = candidates[i].indexOf("<version>" + wanted);
-                        start = candidates[i].indexOf("<jdkHome>");
-                        if (at >= 0 && start >= 0 && !Character.isDigit(
-                                candidates[i].charAt(at + "<version>".length() + wanted.length()))) {
-                            home = candidates[i].substring(
-                                    start + "<jdkHome>".length(), candidates[i].indexOf("</jdkHome>"));
-                        }
-                    }
-                    running = System.getProperty("java.specification.version");
-                    hasTests = new java.io.File(project.getBuild().getTestOutputDirectory()).isDirectory();
-                    secondJdk.skip = String.valueOf(!hasTests || home == null || wanted.equals(running));
-                    secondJdk.java = home == null ? "" : home + "/bin/java";
-                    if (hasTests && (wanted.equals(running) || wanted.equals("none"))) {
-                        log.info("Tests run once, on JDK " + running + ".");
-                    } else if (hasTests && home == null) {
-                        log.warn("Tests run on JDK " + running + " only: found no JDK " + wanted
-                                + ". Install one, or let JAVA" + wanted + "_HOME point at one.");
-                    } else if (hasTests) {
-                        log.info("Tests run twice: on JDK " + running + ", then on JDK " + wanted + " in " + home + ".");
-                    }
-                  ]]></source>
-                  <properties>
-                    <property>secondJdk.skip</property>
-                    <property>secondJdk.java</property>
-                  </properties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <!-- Its two properties come from find-second-jdk above. -->
-              <execution>
-                <id>second-jdk</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <skip>${secondJdk.skip}</skip>
-                  <jvm>${secondJdk.java}</jvm>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-second-jdk</reportsDirectory>
-                  <!-- A seed gives the same history on every JDK, so a few show whether the JDK makes a difference. -->
-                  <systemPropertyVariables>
-                    <crdt4j.scale>1</crdt4j.scale>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Twenty times as many histories, schedules, mutants and kills as in "full", sets of ten million elements, and jcstress. -->
+      <id>thorough</id>
+      <modules>
+        <module>checks/stress</module>
+      </modules>
+      <properties>
+        <crdt4j.scale>20</crdt4j.scale>
+        <tests.excluded>browser</tests.excluded>
+        <coverage.argLine>-Xmx6g</coverage.argLine>
+        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+      </properties>
     </profile>
     <profile>
       <!--
@@ -765,6 +725,7 @@
       <properties>
         <mutated>org.crdt4j.causality.*,org.crdt4j.internal.*,org.crdt4j.crdt.*,org.crdt4j.counter.*,org.crdt4j.document.*,org.crdt4j.flag.*,org.crdt4j.log.*,org.crdt4j.map.*,org.crdt4j.register.*,org.crdt4j.set.*,org.crdt4j.sketch.*</mutated>
         <against>${mutated}</against>
+        <tests.excluded>browser</tests.excluded>
       </properties>
       <build>
         <plugins>

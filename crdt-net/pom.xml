@@ -109,7 +109,6 @@
       <id>fuzz</id>
       <properties>
         <coverage.argLine>-Dcrdt4j.fuzzSeconds=60</coverage.argLine>
-        <secondJdk>none</secondJdk>
         <test>FuzzTest</test>
       </properties>
       <dependencies>

@@ -14,9 +14,6 @@
 
   <properties>
     <tests.processes>3</tests.processes>
-    <!-- The tests in a browser need Chromium: see the profile. -->
-    <tests.excluded>browser</tests.excluded>
-    <tests.included/>
   </properties>
 
   <dependencyManagement>
@@ -124,14 +121,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <groups>${tests.included}</groups>
-          <excludedGroups>${tests.excluded}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -165,7 +154,7 @@
       <id>browser</id>
       <properties>
         <tests.excluded/>
-        <tests.included>browser</tests.included>
+        <groups>browser</groups>
       </properties>
     </profile>
   </profiles>

@@ -16,7 +16,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <secondJdk>none</secondJdk>
   </properties>
 
   <dependencies>

@@ -15,9 +15,6 @@
 
   <properties>
     <doclint.packages>org.crdt4j.inspector</doclint.packages>
-    <!-- The tests in a browser need Chromium: see the profile. -->
-    <tests.excluded>browser</tests.excluded>
-    <tests.included/>
   </properties>
 
   <dependencies>
@@ -65,14 +62,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <groups>${tests.included}</groups>
-          <excludedGroups>${tests.excluded}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
@@ -93,7 +82,7 @@
       <id>browser</id>
       <properties>
         <tests.excluded/>
-        <tests.included>browser</tests.included>
+        <groups>browser</groups>
       </properties>
       <build>
         <plugins>

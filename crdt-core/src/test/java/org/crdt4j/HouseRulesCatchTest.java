@@ -8,12 +8,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.house.CompiledSources;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule that cannot fail is none: each of {@link HouseRulesTest} meets a class that breaks it. */
+@Tag("slow")
 final class HouseRulesCatchTest {
     private static final String LOWER = "package org.crdt4j.causality; public class Lower {}";
 

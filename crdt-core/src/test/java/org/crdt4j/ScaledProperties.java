@@ -11,7 +11,7 @@ import org.crdt4j.house.Scale;
 /** Applies the scale to every jqwik property. {@code META-INF/services} registers it. */
 public final class ScaledProperties implements AroundPropertyHook {
 
-    /** What a property tries in a plain build if it names no number. */
+    /** What a property tries in a full build if it names no number. */
     private static final int TRIES = 100;
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.store.SyncRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,6 +87,7 @@ class ProtocolSimulationTest {
 
     @ParameterizedTest
     @EnumSource(BrokenRules.class)
+    @Tag("slow")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules show this one, so the search begins near the first that does.
         long first = broken == BrokenRules.RETIRED_COUNTED_TWICE ? 600 : 0;

@@ -47,13 +47,15 @@ import org.crdt4j.sketch.BloomFilterLawsTest;
 import org.crdt4j.sketch.DistinctCountLawsTest;
 import org.crdt4j.testkit.SmallScope;
 import org.crdt4j.testkit.Subject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every type on all histories of four operations at three replicas, delivered in all orders; a plain build
+ * Every type on all histories of four operations at three replicas, delivered in all orders; a full build
  * takes one in fifteen of those of four, and {@code -Dcrdt4j.scale=15} all.
  */
+@Tag("slow")
 class SmallScopeTest {
 
     private static final int OPERATIONS = 4;

@@ -21,6 +21,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CrdtException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class HostileTextTest {
     }
 
     @Test
+    @Tag("slow")
     void aMillionSiblings_takeTheirPlacesAtOnce() {
         List<Span> spans = new ArrayList<>(List.of(character(1, null, false)));
         for (int number = 2; number <= MILLION; number++) {
@@ -77,6 +79,7 @@ class HostileTextTest {
     }
 
     @Test
+    @Tag("slow")
     void aChainOfAMillion_needsNoDeepStack() {
         List<Span> spans = new ArrayList<>(List.of(character(1, null, false)));
         for (int number = 2; number <= MILLION; number++) {

@@ -8,6 +8,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.house.CompiledSources;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that each rule of {@link HouseRulesTest} can fail, with a class that violates it. */
+@Tag("slow")
 final class HouseRulesCatchTest {
     @TempDir
     Path directory;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Run;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class BenchCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--curves", "--worst", "--replica", "--updates", "--changes"})
+    @Tag("slow")
     void smoke_ofTheOtherTasks_runsEachBenchmark_andKeepsNothing(String task) throws IOException {
         assertEquals(0, run("--smoke", task), err::toString);
         assertEquals(List.of(), files());

@@ -12,9 +12,11 @@ import org.HdrHistogram.Histogram;
 import org.crdt4j.benchmarks.report.Figure;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Results;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every contender can do the work, and latencies start when an update was due. */
+@Tag("slow")
 class NetworkTest {
 
     private static List<String> contenders(JsonArray entries, Measure measure) {

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.MapSubject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.infra.Blackhole;
 
 /** Every contender of W6 computes the correct results. */
+@Tag("slow")
 class MapScenarioTest {
 
     private static final int SIZE = 400;

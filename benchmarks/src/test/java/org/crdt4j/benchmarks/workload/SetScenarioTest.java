@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.SetSubject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.infra.Blackhole;
 
 /** Every contender of W3 to W5 computes the correct results. */
+@Tag("slow")
 class SetScenarioTest {
 
     private static final int SIZE = 400;

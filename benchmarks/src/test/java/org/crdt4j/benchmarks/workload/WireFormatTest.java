@@ -9,10 +9,12 @@ import java.util.List;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.subject.Elements;
 import org.crdt4j.benchmarks.subject.WireSubject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every contender of W7 decodes what it has encoded. */
+@Tag("slow")
 class WireFormatTest {
 
     private static final int SIZE = 100;

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.node.Faults.Incident;
 import org.crdt4j.replica.BrokenRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -80,6 +81,7 @@ final class ClusterSimulationTest {
                 "RETIRED_TOO_EARLY",
                 "WAITING_TAKEN_FOR_DONE"
             })
+    @Tag("slow")
     void everyRuleThatIsLeftOut_isNoticed(BrokenRules broken) {
         // Few schedules reveal these two, so the search starts near the first one that does.
         long first = broken == BrokenRules.NO_FLOOR ? 170 : broken == BrokenRules.FLOOR_NOT_INHERITED ? 200 : 0;

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters too large for a full mesh, on virtual time. A failure names the seed. */
@@ -107,6 +108,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void treeThatBreaks_isMended() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -127,6 +129,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void silentCrash_isFoundByAll() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -142,6 +145,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void lostLink_isNoLastingSuspicion() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 40);
@@ -191,6 +195,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void linksThatStandStill_hardlyMakeAnybodySuspicious() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -208,6 +213,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void newcomer_tellsNobodyWhatAllKnow() {
         for (long seed = 0; seed < Scale.of(1); seed++) {
             var cluster = settled(seed, 60);
@@ -237,6 +243,7 @@ final class LargeClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void sidesOfAPartition_meetAgain_thoughTheSeedIsGone() {
         for (int side : new int[] {10, 25}) {
             var cluster = settled(side, 60);

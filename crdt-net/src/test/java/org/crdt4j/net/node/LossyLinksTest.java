@@ -8,9 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What replicas send each other over links that lose messages, on virtual time. */
+@Tag("slow")
 final class LossyLinksTest {
     private static final int ARTICLES = 500;
     private static final double LOSS = 0.02;

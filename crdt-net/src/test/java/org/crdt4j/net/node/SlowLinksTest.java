@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.crdt4j.replica.Reaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -183,6 +184,7 @@ final class SlowLinksTest {
     }
 
     @Test
+    @Tag("slow")
     void largeCluster_hasATreeThoughLinksAreSlow() {
         start(60, 20, 150);
         Figures figures = measure(60);

@@ -23,6 +23,7 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -209,12 +210,13 @@ final class DurableStorageTest {
         }
     }
 
-    /* in a plain build every 15th bit, so each byte and each place in a byte; all of them in a thorough one */
+    /* in a full build every 15th bit, so each byte and each place in a byte; all of them in a thorough one */
     private static int bitStep() {
         return Scale.of(1) < 7 ? 15 : 1;
     }
 
     @Test
+    @Tag("slow")
     void wrongBit_isNamedOrEndsTheJournal_neverMore() throws IOException {
         Path killed = killedAfter(4);
         Path journal = file(killed, "journal");
@@ -287,6 +289,7 @@ final class DurableStorageTest {
     }
 
     @Test
+    @Tag("slow")
     void fullDisk_isReported_andDamagesNothing_atEachStep() {
         boolean full = true;
         for (int step = 0; full; step++) {

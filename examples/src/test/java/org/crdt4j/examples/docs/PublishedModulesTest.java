@@ -56,6 +56,24 @@ final class PublishedModulesTest {
         }
     }
 
+    @Test
+    void installCommand_buildsThePublishedModules() throws IOException {
+        String parent = pom("");
+        for (String page : List.of("README.md", "docs/tutorial.md")) {
+            String text = Files.readString(REPOSITORY.resolve(page));
+            assertEquals(List.of("quickly"), all("mvn install -D(\\w+)(?:`| +#)", text), page);
+        }
+        assertTrue(parent.contains("<name>quickly</name>"), "no profile is activated by -Dquickly");
+
+        List<String> unpublished = all("<excludeArtifact>([^<]+)</excludeArtifact>", parent);
+        List<String> built = all("<module>([^<]+)</module>", parent.substring(0, parent.indexOf("<profiles>")));
+        for (String module : all("<module>([^<]+)</module>", parent)) {
+            String artifact =
+                    all("</parent>\\s*<artifactId>([^<]+)<", pom(module)).get(0);
+            assertEquals(!unpublished.contains(artifact), built.contains(module), module);
+        }
+    }
+
     private static String pom(String module) throws IOException {
         return Files.readString(REPOSITORY.resolve(module).resolve("pom.xml"));
     }

@@ -17,6 +17,7 @@ import org.crdt4j.testkit.proxy.FaultProxy.Direction;
 import org.crdt4j.testkit.proxy.FrameFaults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dcrdt4j.processes=7} starts more than three.
  */
 @Timeout(600)
+@Tag("slow")
 class BadWiresTest {
 
     private static final int PROCESSES = Integer.getInteger("crdt4j.processes", 3);

@@ -22,6 +22,7 @@ import org.crdt4j.examples.fleet.LocalSites;
 import org.crdt4j.examples.input.CsvInput;
 import org.crdt4j.examples.input.InputException;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,7 @@ class RideTest {
     }
 
     @Test
+    @Tag("slow")
     void otherPositionsThanThoseOfTheTruth_fail() throws Exception {
         List<Arrival> some = RideCommand.recorded().subList(0, 300);
         var job = RideCommand.job(directory, LocalSites.starter(RideSite::new));

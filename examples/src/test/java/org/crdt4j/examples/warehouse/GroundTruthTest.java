@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.examples.input.Comparison;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class GroundTruthTest {
 
     @TempDir

@@ -12,6 +12,7 @@ import org.crdt4j.examples.console.Captured;
 import org.crdt4j.examples.fleet.LocalSites;
 import org.crdt4j.examples.input.Table;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class RationedRegionTest {
     }
 
     @Test
+    @Tag("slow")
     void recordedMovements_neverFallBelowZeroAnywhere() throws Exception {
         var out = new Captured();
         var err = new Captured();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.crdt4j.examples.warehouse.SalesRegion.Side;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SalesRegionTest {
@@ -28,6 +29,7 @@ class SalesRegionTest {
     }
 
     @Test
+    @Tag("slow")
     void recordedCountries_areAllListed() throws Exception {
         Set<String> recorded =
                 GroundTruth.WHOLE.movements().stream().map(Movement::country).collect(Collectors.toSet());

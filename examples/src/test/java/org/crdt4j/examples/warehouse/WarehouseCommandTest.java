@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.examples.console.Captured;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class WarehouseCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void processesPerRegion_giveTheResults() throws Exception {
         Path input = Files.writeString(directory.resolve("in.csv"), """
             seq,sku,region,stock_delta,ts,note

@@ -19,6 +19,7 @@ import org.crdt4j.examples.fleet.FleetJob;
 import org.crdt4j.examples.fleet.LocalSites;
 import org.crdt4j.examples.fleet.SiteStarter;
 import org.crdt4j.examples.input.Comparison;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,7 @@ class WarehouseJobTest {
     }
 
     @Test
+    @Tag("slow")
     void otherMovementsThanThoseOfTheTruth_failTheDemo() throws Exception {
         List<Movement> some = GroundTruth.WHOLE.movements().subList(0, 500);
         assertEquals(

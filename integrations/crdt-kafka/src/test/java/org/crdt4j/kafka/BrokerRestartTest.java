@@ -20,11 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The broker stops and starts again. That takes seconds, so all scenarios share one restart. */
 @Isolated
+@Tag("slow")
 final class BrokerRestartTest {
 
     /** Its constructor runs before the broker stops. */

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes and the assignment of shards fail while others write. In the end all instances agree, a new one too, and nothing confirmed is missing. */
+@Tag("slow")
 final class ScenariosTest {
 
     private final Cluster cluster = new Cluster();

@@ -33,6 +33,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.register.Stages;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** States are all that is left of changes when their retention has passed: each rule for writing them is broken once here, or tried at its limit. */
@@ -98,6 +99,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void writerThatWakesUpLate_isRefused_andHarmsNothing() throws Exception {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -254,6 +256,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void sleeperWhoseNameWasTaken_isNotConfirmedByTheStatesOfTheOther() throws Exception {
         try (KafkaObjects first = builder("a").open();
                 KafkaObjects second = builder("a").open()) {
@@ -306,6 +309,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void objectsThatAreEmptyForLong_leaveTheStates() {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         InstantSource clock = now::get;
@@ -336,6 +340,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void changeThatIsLargerThanARecord_comesWhole() {
         try (KafkaObjects a = builder("a").open();
                 KafkaObjects b = builder("b").open()) {
@@ -357,6 +362,7 @@ final class StatesTest {
     }
 
     @Test
+    @Tag("slow")
     void typeThatOldInstancesDoNotKnow_survivesTheirStates() throws Exception {
         Stages stages = Stages.builder().path("new", "paid", "sent").build();
         try (KafkaObjects old = builder("old").open()) {
