@@ -19,7 +19,6 @@
     <gson.version>2.13.1</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jol.version>0.17</jol.version>
-    <vavr.version>0.10.6</vavr.version>
 
     <!-- The peers. -->
     <atomix.version>3.1.12</atomix.version>
@@ -195,11 +194,6 @@
       <!-- Silences Pekko and Atomix, which log through SLF4J. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vavr</groupId>
-      <artifactId>vavr</artifactId>
-      <version>${vavr.version}</version>
     </dependency>
 
     <dependency>

@@ -21,6 +21,7 @@ import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.report.Run;
 import org.crdt4j.benchmarks.report.RunPages;
 import org.crdt4j.benchmarks.report.Section;
+import org.crdt4j.benchmarks.report.SuiteResult;
 
 /** Runs {@code crdt bench}: measures, stores the results, and compares them. */
 public final class BenchCommand {
@@ -136,7 +137,9 @@ public final class BenchCommand {
 
     private void keep(Run run, Path folder) throws IOException {
         Files.createDirectories(folder);
-        for (Map.Entry<String, String> file : RunPages.files(run).entrySet()) {
+        Path stored = folder.resolve(run.name() + ".json");
+        SuiteResult result = Files.exists(stored) ? SuiteResult.read(stored).updatedBy(run) : SuiteResult.of(run);
+        for (Map.Entry<String, String> file : RunPages.files(result).entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.writeString(path, file.getValue());
             out.println("written: " + path);
@@ -145,8 +148,8 @@ public final class BenchCommand {
 
     private int check(Request request) throws BenchException, IOException {
         Run now = run(request, Plan.of(request));
-        Optional<Run> before =
-                Archive.read(repository.resolve(Docs.RESULTS)).newest(Section.WORKLOADS, now.jdkRelease());
+        Optional<SuiteResult> before =
+                Archive.read(repository.resolve(Docs.RESULTS)).find(Section.WORKLOADS, now.jdkRelease());
         if (before.isEmpty()) {
             throw BenchException.failure("no result on JDK " + now.jdkRelease() + " is kept to compare with");
         }

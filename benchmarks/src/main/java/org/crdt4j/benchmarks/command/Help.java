@@ -8,7 +8,8 @@ final class Help {
         usage: crdt bench [TASK] [--quick | --smoke] [OPTIONS]
 
         Measures this library beside plain collections (the floor) and beside other libraries (the peers), prints the
-        tables, writes benchmarks/results/<date>-<commit>.json, .md and .svg, and updates docs/performance.md.
+        tables, replaces the result of the task (benchmarks/results/updates.json, .md and .svg, for example), and updates
+        docs/performance.md. With --only, it replaces only those rows.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
@@ -17,7 +18,7 @@ final class Help {
           --updates        one update through a replica (W12), beside 0.1.0; about four minutes
           --changes        one change of a large object (W13), beside 0.2.0; under five minutes
           --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
-          --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the newest stored one, and
+          --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise
           --docs           measures nothing; updates all pages and pictures from the stored results
           --help           this text

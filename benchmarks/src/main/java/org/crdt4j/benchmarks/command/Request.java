@@ -45,9 +45,9 @@ record Request(
         CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
-        /** Updates the pages and pictures of the stored runs. */
+        /** Updates the pages and pictures of the stored results. */
         DOCS,
-        /** Compares with the newest stored run. */
+        /** Compares with the stored result. */
         CHECK,
         /** The help text. */
         HELP;

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All files generated from the stored runs: the page and pictures of each run, and the page on performance. */
+/** All files generated from the stored results: the page and pictures of each, and the page on performance. */
 public final class Docs {
 
-    /** The directory of the stored runs in the repository. */
+    /** The directory of the stored results in the repository. */
     public static final Path RESULTS = Path.of("benchmarks", "results");
 
     private static final Path PAGE = Path.of("docs", "performance.md");
@@ -28,8 +28,8 @@ public final class Docs {
     public Docs(Path repository) throws IOException {
         this.repository = repository;
         Archive archive = Archive.read(repository.resolve(RESULTS));
-        for (Run run : archive.runs()) {
-            RunPages.files(run).forEach((name, content) -> files.put(RESULTS.resolve(name), content));
+        for (SuiteResult result : archive.results()) {
+            RunPages.files(result).forEach((name, content) -> files.put(RESULTS.resolve(name), content));
         }
         files.put(PAGE, PerformancePage.render(archive));
     }

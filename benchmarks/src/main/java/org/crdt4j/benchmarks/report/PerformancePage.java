@@ -7,13 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Generates the page on performance: a handwritten template with tables and missed targets from the newest runs. */
+/** Generates the page on performance: a handwritten template with tables and missed targets from the stored results. */
 final class PerformancePage {
 
     private static final String TEMPLATE = "performance.md.in";
@@ -51,12 +49,10 @@ final class PerformancePage {
             return links(Section.valueOf(place.substring(LINK.length()).toUpperCase(Locale.ROOT)));
         }
         return switch (place) {
-            case "workloads" -> newest(Section.WORKLOADS).map(this::workloads).orElse(NOT_YET);
+            case "workloads" ->
+                shown(Section.WORKLOADS).map(PerformancePage::workloads).orElse(NOT_YET);
             case "behind" ->
-                newest(Section.WORKLOADS)
-                        .map(this::updated)
-                        .map(PerformancePage::behind)
-                        .orElse(NOT_YET);
+                shown(Section.WORKLOADS).map(PerformancePage::behind).orElse(NOT_YET);
             case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
             case "objects" -> figures(Section.OBJECTS);
             case "updates" -> figures(Section.UPDATES);
@@ -66,53 +62,43 @@ final class PerformancePage {
             case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);
             case "simulated" -> figures(Section.SIMULATED);
             case "networkbehind" ->
-                newest(Section.CLUSTER).map(PerformancePage::behind).orElse(NOT_YET);
+                shown(Section.CLUSTER).map(PerformancePage::behind).orElse(NOT_YET);
             default -> throw new IllegalArgumentException("the template asks for {{" + place + "}}, which is unknown");
         };
     }
 
-    /** Links to the pages of the newest runs of a section, one for each JDK. */
+    /** Links to the pages of a section, one for each JDK. */
     private String links(Section section) {
         List<String> links = new ArrayList<>();
-        for (Run run : archive.newestOnEachJdk(section)) {
-            links.add("[JDK " + run.jdkRelease() + ", " + run.date() + "](" + RESULTS + run.name() + ".md)");
+        for (SuiteResult result : archive.onEachJdk(section)) {
+            links.add("[JDK " + result.jdkRelease() + ", " + result.dates() + "](" + RESULTS + result.name() + ".md)");
         }
         return links.isEmpty() ? "not measured yet" : String.join(" and ", links);
     }
 
-    private String workloads(Run whole) {
-        Run run = updated(whole);
-        StringBuilder text =
-                new StringBuilder(new Table(RunPages.workloads(run)).summary().markdown());
-        text.append('\n').append(source(whole));
-        for (Run part : archive.partsAfter(whole)) {
-            Set<String> workloads = new TreeSet<>();
-            part.results()
-                    .figures()
-                    .forEach(figure -> workloads.add(figure.measure().workload()));
-            text.append("\nRows ").append(String.join(", ", workloads)).append(" are from a later run. ");
-            text.append(source(part));
+    private static String workloads(SuiteResult result) {
+        return new Table(RunPages.workloads(result)).summary().markdown()
+                + sources(result, Section.WORKLOADS)
+                + (result.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(result.failed()));
+    }
+
+    /** Formats machine, JDK and commit of each run with figures of a section, with a link to the settings and all figures. */
+    private static String sources(SuiteResult result, Section section) {
+        List<Run> runs = result.runs().stream()
+                .map(run -> run.keeping(measure -> measure.section() == section))
+                .filter(run -> !run.results().figures().isEmpty())
+                .toList();
+        StringBuilder text = new StringBuilder();
+        for (Run run : runs) {
+            text.append("\n" + (runs.size() == 1 ? "" : run.rows()) + "Machine: " + run.machine() + ". JDK " + run.jdk()
+                    + ". Commit " + run.commit() + ", " + run.date() + ", " + run.mode()
+                    + " run ([settings and all figures](" + RESULTS + result.name() + ".md)).\n");
         }
-        return text + (run.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(run.failed()));
+        return text.toString();
     }
 
-    /** Returns a complete run with the rows that were measured again later. */
-    private Run updated(Run whole) {
-        Run run = whole;
-        for (Run part : archive.partsAfter(whole)) {
-            run = run.updatedBy(part);
-        }
-        return run;
-    }
-
-    /** Formats machine, JDK and commit, with a link to the settings and all figures. */
-    private static String source(Run run) {
-        return "Machine: " + run.machine() + ". JDK " + run.jdk() + ". Commit " + run.commit() + ", " + run.date()
-                + ", " + run.mode() + " run ([settings and all figures](" + RESULTS + run.name() + ".md)).\n";
-    }
-
-    private static String behind(Run run) {
-        List<String> lines = RunPages.behind(run);
+    private static String behind(SuiteResult result) {
+        List<String> lines = RunPages.behind(result);
         return lines.isEmpty() ? "Nowhere in this run.\n" : RunPages.list(lines);
     }
 
@@ -121,13 +107,13 @@ final class PerformancePage {
     }
 
     private String table(Section section, Function<Results, Grid> maker) {
-        return newest(section)
-                .map(run -> maker.apply(run.results()).markdown() + "\n" + source(run))
+        return shown(section)
+                .map(result -> maker.apply(result.results()).markdown() + sources(result, section))
                 .orElse(NOT_YET);
     }
 
-    /** Returns the newest run on the oldest JDK: the page shows one JDK, and links to the others. */
-    private Optional<Run> newest(Section section) {
-        return archive.newestOnEachJdk(section).stream().findFirst();
+    /** Returns the result on the oldest JDK: the page shows one JDK, and links to the others. */
+    private Optional<SuiteResult> shown(Section section) {
+        return archive.onEachJdk(section).stream().findFirst();
     }
 }

@@ -14,14 +14,14 @@ public final class Regression {
     /** Up to this multiple of the previous ratio counts as unchanged. */
     static final double BOUND = 1.6;
 
-    private final Run before;
+    private final SuiteResult before;
     private final Grid grid =
             new Grid(2, List.of("", "work", "N", "ours / floor", "before", "now / before", "verdict"));
     private final List<String> slower = new ArrayList<>();
     private int compared;
 
-    /** Compares all rows that both runs have. */
-    public Regression(Run before, Run now) {
+    /** Compares all rows that both have. */
+    public Regression(SuiteResult before, Run now) {
         this.before = before;
         List<Comparison.Row> earlier = new Comparison(before.results().figures(Section.WORKLOADS)).rows();
         for (Comparison.Row row : new Comparison(now.results().figures(Section.WORKLOADS)).rows()) {
@@ -37,7 +37,7 @@ public final class Regression {
         return slower;
     }
 
-    /** Returns the number of rows that both runs have. */
+    /** Returns the number of rows that both have. */
     public int compared() {
         return compared;
     }

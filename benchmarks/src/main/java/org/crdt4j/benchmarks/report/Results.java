@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.crdt4j.benchmarks.report.Figure.Unit;
 
 /**
@@ -73,21 +74,25 @@ public final class Results {
         return entries;
     }
 
-    /** Returns these results with those of a later run. All figures of one measure come from the same run, so their ratios hold. */
-    Results updatedBy(Results later) {
-        Set<Measure> replaced = new HashSet<>();
-        later.figures.forEach(figure -> replaced.add(figure.measure()));
-        JsonArray updated = new JsonArray();
+    /** Returns the measures that have figures. */
+    Set<Measure> measures() {
+        Set<Measure> measures = new HashSet<>();
+        figures.forEach(figure -> measures.add(figure.measure()));
+        return measures;
+    }
+
+    /** Returns the results of some measures only. */
+    Results keeping(Predicate<Measure> wanted) {
+        JsonArray kept = new JsonArray();
         for (JsonElement entry : entries) {
             JsonObject object = entry.getAsJsonObject();
             String name = object.get(object.has("benchmark") ? "benchmark" : "measure")
                     .getAsString();
-            if (!replaced.contains(measure(name))) {
-                updated.add(entry);
+            if (wanted.test(measure(name))) {
+                kept.add(entry);
             }
         }
-        updated.addAll(later.entries);
-        return new Results(updated);
+        return new Results(kept);
     }
 
     /** Creates an entry with an exact number of bytes, in the format that this class reads. */

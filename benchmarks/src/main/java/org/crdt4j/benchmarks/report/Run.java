@@ -8,9 +8,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * One run: its origin and its results. It is stored as JSON; tables, pictures and pages are generated from that.
+ * One run: its origin and its results. It is stored as part of a {@link SuiteResult}.
  *
  * @param kind what was measured
  * @param mode how: {@code quick}, {@code full}, {@code smoke} or {@code check}
@@ -35,18 +38,30 @@ public record Run(
 
     private static final String USUAL_JDK = "17";
 
-    /** Returns the name of the files without extension: date and commit, and unusual properties of the run. */
+    /** Returns the name of its result's files without extension: the suite, and the JDK if that is not the usual one. */
     public String name() {
-        String jdkSuffix = jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease();
-        String onlySuffix = only.isEmpty() ? "" : "-only-" + only.replaceAll("[^A-Za-z0-9]+", "-");
-        return date() + "-" + commit + kind.suffix() + onlySuffix + jdkSuffix;
+        return kind.name().toLowerCase(Locale.ROOT)
+                + (jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease())
+                + (isSmoke() ? "-smoke" : "");
     }
 
-    /** Returns this run with the figures of a later one in place of its own. */
-    Run updatedBy(Run later) {
-        List<String> all = new ArrayList<>(failed);
-        all.addAll(later.failed);
-        return new Run(kind, mode, only, commit, finished, machine, jdk, all, results.updatedBy(later.results));
+    /** A smoke run measures nothing, so it must not replace a result. */
+    boolean isSmoke() {
+        return mode.equals("smoke");
+    }
+
+    /** Returns this run with the figures of some measures only. */
+    Run keeping(Predicate<Measure> wanted) {
+        return new Run(kind, mode, only, commit, finished, machine, jdk, failed, results.keeping(wanted));
+    }
+
+    /** Names its rows, to begin a line about one run among several. */
+    String rows() {
+        return results.measures().stream()
+                .map(Measure::workload)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", ", "Rows ", ". "));
     }
 
     /** Returns the day. */
@@ -112,7 +127,7 @@ public record Run(
     }
 
     /**
-     * Reads a file.
+     * Reads a run.
      *
      * @throws IllegalArgumentException if something is missing or unknown
      */
@@ -132,7 +147,7 @@ public record Run(
                     List.copyOf(failed),
                     new Results(run.getAsJsonArray("results")));
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException("not the file of a run: " + e.getMessage(), e);
+            throw new IllegalArgumentException("not a run: " + e.getMessage(), e);
         }
     }
 

@@ -9,68 +9,72 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates the page and the pictures of a run from its JSON. */
+/** Generates the page and the pictures of a result from its JSON. */
 public final class RunPages {
 
     private RunPages() {}
 
     /** Returns file names and contents, including the JSON. */
-    public static Map<String, String> files(Run run) {
+    public static Map<String, String> files(SuiteResult result) {
         Map<String, String> files = new LinkedHashMap<>();
-        files.put(run.name() + ".json", run.json());
-        files.put(run.name() + ".md", page(run));
-        if (!new Comparison(run.results().figures(Section.WORKLOADS)).rows().isEmpty()) {
-            files.put(picture(run, Section.WORKLOADS), Chart.svg(workloads(run), run.origin()));
+        files.put(result.name() + ".json", result.json());
+        files.put(result.name() + ".md", page(result));
+        if (!new Comparison(result.results().figures(Section.WORKLOADS)).rows().isEmpty()) {
+            files.put(picture(result, Section.WORKLOADS), Chart.svg(workloads(result), result.origin()));
         }
-        for (Section section : curves(run)) {
+        for (Section section : curves(result)) {
             files.put(
-                    picture(run, section), CurveChart.svg(section, run.results().figures(section), run.origin()));
+                    picture(result, section),
+                    CurveChart.svg(section, result.results().figures(section), result.origin()));
         }
         return files;
     }
 
-    /** Returns the sections of cost curves with figures in a run. */
-    static List<Section> curves(Run run) {
+    /** Returns the sections of cost curves with figures in a result. */
+    static List<Section> curves(SuiteResult result) {
         return List.of(Section.ELEMENTS, Section.REPLICAS, Section.VALUES, Section.HEAP, Section.SIMULATED).stream()
-                .filter(section -> !run.results().figures(section).isEmpty())
+                .filter(section -> !result.results().figures(section).isEmpty())
                 .toList();
     }
 
     /** Returns the file name of a section's picture. */
-    static String picture(Run run, Section section) {
-        String aspect = section == Section.WORKLOADS ? "" : "-" + section.name().toLowerCase(Locale.ROOT);
-        return run.name() + aspect + ".svg";
+    static String picture(SuiteResult result, Section section) {
+        String aspect = section.name().equals(section.kind().name())
+                ? ""
+                : "-" + section.name().toLowerCase(Locale.ROOT);
+        return result.name() + aspect + ".svg";
     }
 
-    static Comparison workloads(Run run) {
-        return new Comparison(run.results().figures(Section.WORKLOADS));
+    static Comparison workloads(SuiteResult result) {
+        return new Comparison(result.results().figures(Section.WORKLOADS));
     }
 
     /** Returns a line for each row in which ours misses a target or takes more than a peer. */
-    public static List<String> behind(Run run) {
-        List<String> lines = new ArrayList<>(new Table(workloads(run)).behind());
-        lines.addAll(OwnTables.deliveryBehind(run.results()));
-        lines.addAll(new Table(new Comparison(run.results().figures(Section.CLUSTER))).behind());
+    public static List<String> behind(SuiteResult result) {
+        List<String> lines = new ArrayList<>(new Table(workloads(result)).behind());
+        lines.addAll(OwnTables.deliveryBehind(result.results()));
+        lines.addAll(new Table(new Comparison(result.results().figures(Section.CLUSTER))).behind());
         return lines;
     }
 
     /** Formats the main table for a terminal. */
     public static String text(Run run) {
+        SuiteResult result = SuiteResult.of(run);
         StringBuilder text = new StringBuilder();
-        Table table = new Table(workloads(run));
+        Table table = new Table(workloads(result));
         section(text, "Workloads", plain(table.summary()));
         section(text, "Peers, as multiples of ours (below 1: the peer takes less)", plain(table.peers()));
         section(text, "Allocated bytes an operation", plain(table.allocation()));
-        section(text, "Causal delivery (W9)", plain(OwnTables.delivery(run.results())));
-        section(text, "Moves in a tree, a second", plain(OwnTables.tree(run.results())));
-        section(text, Section.CHANGES.title(), plain(OwnTables.changes(run.results())));
-        section(text, "Worst cases", plain(OwnTables.worst(run.results())));
-        section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(run.results())));
-        section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(run.results())));
-        for (Section section : tables(run)) {
-            section(text, section.title(), plain(figures(run.results(), section)));
+        section(text, "Causal delivery (W9)", plain(OwnTables.delivery(result.results())));
+        section(text, "Moves in a tree, a second", plain(OwnTables.tree(result.results())));
+        section(text, Section.CHANGES.title(), plain(OwnTables.changes(result.results())));
+        section(text, "Worst cases", plain(OwnTables.worst(result.results())));
+        section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(result.results())));
+        section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(result.results())));
+        for (Section section : tables(result)) {
+            section(text, section.title(), plain(figures(result.results(), section)));
         }
-        List<String> behind = behind(run);
+        List<String> behind = behind(result);
         if (run.kind() == Section.Kind.WORKLOADS || run.kind() == Section.Kind.NETWORK) {
             section(
                     text,
@@ -85,9 +89,9 @@ public final class RunPages {
     }
 
     /** Returns the sections whose figures are shown as a plain table. */
-    private static List<Section> tables(Run run) {
+    private static List<Section> tables(SuiteResult result) {
         return Stream.concat(
-                        curves(run).stream(),
+                        curves(result).stream(),
                         Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE))
                 .toList();
     }
@@ -96,38 +100,41 @@ public final class RunPages {
         return new Table(new Comparison(results.figures(section))).figures();
     }
 
-    private static String page(Run run) {
-        StringBuilder text = new StringBuilder("# Benchmarks at " + run.commit() + "\n\n" + run.origin() + "; "
-                + run.mode() + " run: " + run.settings()
-                + ". Time an operation: the median of the iterations (smallest-largest); read the ratios, not"
-                + " the nanoseconds.\n");
-        Table table = new Table(workloads(run));
+    private static String page(SuiteResult result) {
+        StringBuilder text = new StringBuilder("# Benchmarks: " + result.name() + "\n\n");
+        for (Run run : result.runs()) {
+            text.append((result.runs().size() == 1 ? "" : run.rows()) + run.origin() + "; " + run.mode() + " run: "
+                    + run.settings() + ".\n\n");
+        }
+        text.append(
+                "Time an operation: the median of the iterations (smallest-largest); read the ratios, not the nanoseconds.\n");
+        Table table = new Table(workloads(result));
         append(text, "Ours, the floor, the nearest peer", markdown(table.summary()));
         append(text, "Peers, as multiples of ours", markdown(table.peers()));
         append(text, "All figures", markdown(table.figures()));
         append(text, "Bytes allocated an operation", markdown(table.allocation()));
-        append(text, "Causal delivery (W9)", markdown(OwnTables.delivery(run.results())));
-        append(text, "Moves in a tree, a second", markdown(OwnTables.tree(run.results())));
-        append(text, Section.CHANGES.title(), markdown(OwnTables.changes(run.results())));
-        append(text, "Worst cases", markdown(OwnTables.worst(run.results())));
-        append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(run.results())));
-        append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(run.results())));
-        for (Section section : tables(run)) {
-            append(text, section.title(), markdown(figures(run.results(), section)));
+        append(text, "Causal delivery (W9)", markdown(OwnTables.delivery(result.results())));
+        append(text, "Moves in a tree, a second", markdown(OwnTables.tree(result.results())));
+        append(text, Section.CHANGES.title(), markdown(OwnTables.changes(result.results())));
+        append(text, "Worst cases", markdown(OwnTables.worst(result.results())));
+        append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(result.results())));
+        append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(result.results())));
+        for (Section section : tables(result)) {
+            append(text, section.title(), markdown(figures(result.results(), section)));
         }
-        append(text, "Where ours is behind", list(behind(run)));
-        append(text, "Without a figure", list(run.failed()));
-        append(text, "Charts", charts(run));
+        append(text, "Where ours is behind", list(behind(result)));
+        append(text, "Without a figure", list(result.failed()));
+        append(text, "Charts", charts(result));
         return text.toString();
     }
 
-    private static String charts(Run run) {
-        List<Section> sections = new ArrayList<>(curves(run));
-        if (!workloads(run).rows().isEmpty()) {
+    private static String charts(SuiteResult result) {
+        List<Section> sections = new ArrayList<>(curves(result));
+        if (!workloads(result).rows().isEmpty()) {
             sections.add(0, Section.WORKLOADS);
         }
         return sections.stream()
-                .map(section -> "![" + section.title() + "](" + picture(run, section) + ")\n")
+                .map(section -> "![" + section.title() + "](" + picture(result, section) + ")\n")
                 .collect(Collectors.joining("\n"));
     }
 

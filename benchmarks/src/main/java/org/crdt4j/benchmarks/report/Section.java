@@ -54,34 +54,23 @@ public enum Section {
         return title;
     }
 
-    /** The kinds of runs; each run has its own file. */
+    /** The suites; each has its own file. */
     public enum Kind {
         /** The table of workloads, with peers. */
-        WORKLOADS(""),
+        WORKLOADS,
         /** Cost by size. */
-        CURVES("-curves"),
+        CURVES,
         /** Worst cases. */
-        WORST("-worst"),
+        WORST,
         /** Many objects, in memory and in durable storage. */
-        REPLICA("-replica"),
+        REPLICA,
         /** Single updates through a replica. */
-        UPDATES("-updates"),
+        UPDATES,
         /** Small changes of large objects. */
-        CHANGES("-changes"),
+        CHANGES,
         /** Nodes on real sockets. */
-        NETWORK("-network"),
+        NETWORK,
         /** Nodes on virtual time; a test in crdt-net generates the figures. */
-        SIMULATED("-simulated");
-
-        private final String suffix;
-
-        Kind(String suffix) {
-            this.suffix = suffix;
-        }
-
-        /** Returns the suffix after the commit in the names of the files. */
-        String suffix() {
-            return suffix;
-        }
+        SIMULATED
     }
 }

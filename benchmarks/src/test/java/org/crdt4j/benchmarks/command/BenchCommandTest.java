@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Run;
+import org.crdt4j.benchmarks.report.SuiteResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,14 +51,23 @@ class BenchCommandTest {
         String otherJdk = Runtime.version().feature() == 17
                 ? ""
                 : "-jdk" + Runtime.version().feature();
-        assertTrue(files.get(0).endsWith("-unknown-only-w1" + otherJdk + ".json"), files::toString);
-        Run run = Run.parse(Files.readString(folder.resolve(files.get(0))));
+        assertEquals("workloads" + otherJdk + "-smoke.json", files.get(0));
+        Run run = SuiteResult.read(folder.resolve(files.get(0))).runs().get(0);
         assertEquals("smoke", run.mode());
         assertEquals("a box", run.machine());
         assertTrue(run.results().figures().stream()
                 .anyMatch(figure -> figure.measure() == Measure.COUNTER_INCREMENT
                         && figure.contender().equals("OURS")));
         assertTrue(out.toString(StandardCharsets.UTF_8).contains("W1  counter: one increment"));
+    }
+
+    @Test
+    void runOfOneWorkload_isAddedToTheStoredResult() throws IOException {
+        for (String workload : List.of("W1", "W9", "W1")) {
+            assertEquals(0, run("--smoke", "--only", workload, "--out", folder.toString()), err::toString);
+        }
+        List<Run> runs = SuiteResult.read(folder.resolve(files().get(0))).runs();
+        assertEquals(List.of("w9", "w1"), runs.stream().map(Run::only).toList());
     }
 
     @ParameterizedTest

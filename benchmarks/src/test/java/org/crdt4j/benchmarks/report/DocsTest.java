@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,13 +34,13 @@ class DocsTest {
         Files.createDirectories(folder.resolve("docs"));
         Files.createDirectories(folder.resolve("benchmarks/results"));
         Files.writeString(
-                folder.resolve("benchmarks/results/2026-01-02-abc1234.json"),
-                ReportTest.run(ReportTest.RAW).json());
+                folder.resolve("benchmarks/results/workloads.json"),
+                SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());
         List<Path> written = new Docs(folder).write();
         assertEquals(
                 List.of(
-                        Path.of("benchmarks/results/2026-01-02-abc1234.md"),
-                        Path.of("benchmarks/results/2026-01-02-abc1234.svg"),
+                        Path.of("benchmarks/results/workloads.md"),
+                        Path.of("benchmarks/results/workloads.svg"),
                         Path.of("docs/performance.md")),
                 written);
         String page = Files.readString(folder.resolve("docs/performance.md"));
@@ -52,50 +55,68 @@ class DocsTest {
     }
 
     @Test
-    void archive_takesTheNewestWholeRun() {
-        Run old = ReportTest.run(ReportTest.RAW);
-        Run newer = at(old, "2026-01-03T00:00Z", "full", "");
-        Run part = at(old, "2026-01-04T00:00Z", "full", "w3");
-        Run smoke = at(old, "2026-01-05T00:00Z", "smoke", "");
-        Archive archive = new Archive(List.of(old, smoke, part, newer));
-        assertEquals(newer, archive.newest(Section.WORKLOADS, "17").orElseThrow());
-        assertTrue(archive.newest(Section.WORKLOADS, "25").isEmpty());
-        assertTrue(archive.newest(Section.TREE, "17").isEmpty());
+    void results_containOnlyWhatThePageLinks() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("docs/performance.md"));
+        Set<String> generated = new TreeSet<>();
+        for (SuiteResult result : Archive.read(REPOSITORY.resolve(Docs.RESULTS)).results()) {
+            assertTrue(page.contains("/results/" + result.name() + ".md)"), result::name);
+            generated.addAll(RunPages.files(result).keySet());
+        }
+        try (Stream<Path> files = Files.list(REPOSITORY.resolve(Docs.RESULTS))) {
+            assertEquals(
+                    List.copyOf(generated),
+                    files.map(file -> file.getFileName().toString()).sorted().toList());
+        }
     }
 
     @Test
-    void page_showsTheOldestJdk_andLinksToTheNewestRunOfEach() {
-        Run old = ReportTest.run(ReportTest.RAW);
-        Run newer = at(old, "2026-01-03T00:00Z", "full", "");
+    void archive_findsTheResultOfASectionAndJdk_butNoSmokeRun() {
+        Run run = ReportTest.run(ReportTest.RAW);
+        SuiteResult measured = SuiteResult.of(run);
+        Archive archive = new Archive(List.of(SuiteResult.of(at(run, "2026-01-05T00:00Z", "smoke", "")), measured));
+        assertEquals(measured, archive.find(Section.WORKLOADS, "17").orElseThrow());
+        assertTrue(archive.find(Section.WORKLOADS, "25").isEmpty());
+        assertTrue(archive.find(Section.TREE, "17").isEmpty());
+    }
+
+    @Test
+    void page_showsTheOldestJdk_andLinksToEach() {
+        Run on17 = ReportTest.run(ReportTest.RAW);
         Run on25 = new Run(
-                old.kind(), "full", "", "def5678", "2026-01-04T00:00Z", "any", "25.0.3", List.of(), old.results());
-        Archive archive = new Archive(List.of(old, on25, newer));
+                on17.kind(), "full", "", "def5678", "2026-01-04T00:00Z", "any", "25.0.3", List.of(), on17.results());
+        Archive archive = new Archive(List.of(SuiteResult.of(on25), SuiteResult.of(on17)));
         assertTrue(
-                PerformancePage.render("{{workloads}}", archive).contains("JDK 17.0.15. Commit abc1234, 2026-01-03"));
+                PerformancePage.render("{{workloads}}", archive).contains("JDK 17.0.15. Commit abc1234, 2026-01-02"));
         assertEquals(
-                "[JDK 17, 2026-01-03](../benchmarks/results/2026-01-03-abc1234.md)"
-                        + " and [JDK 25, 2026-01-04](../benchmarks/results/2026-01-04-def5678-jdk25.md)",
+                "[JDK 17, 2026-01-02](../benchmarks/results/workloads.md)"
+                        + " and [JDK 25, 2026-01-04](../benchmarks/results/workloads-jdk25.md)",
                 PerformancePage.render("{{link workloads}}", archive));
     }
 
     @Test
-    void page_takesTheRowsOfALaterRunOfSingleWorkloads() {
+    void runOfSingleWorkloads_replacesTheirRows_andACompleteRunAll() throws IOException {
         Run whole = ReportTest.run(ReportTest.RAW);
         Run faster = ReportTest.run("""
                 [{"benchmark": "a.W4SetJoin.join", "vmName": "VM", "vmVersion": "17",
                   "params": {"contender": "OURS", "size": "100000"}, "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[777.0]]}}]
                 """);
-        Run earlier = at(faster, "2026-01-01T00:00Z", "quick", "w4");
-        Run later = at(faster, "2026-01-03T00:00Z", "quick", "w4");
+        Path file = folder.resolve("workloads.json");
+        Files.writeString(
+                file,
+                SuiteResult.of(whole)
+                        .updatedBy(at(faster, "2026-01-03T00:00Z", "quick", "w4"))
+                        .updatedBy(at(faster, "2026-01-04T00:00Z", "quick", "w4"))
+                        .json());
 
-        String page = PerformancePage.render("{{workloads}}{{behind}}", new Archive(List.of(whole, later)));
+        String page = PerformancePage.render("{{workloads}}{{behind}}", Archive.read(folder));
 
         assertTrue(page.contains("| 777 ns"), page);
         assertTrue(page.contains("389,000 B"), page);
-        assertTrue(page.contains("Rows W4 are from a later run."), page);
+        assertTrue(page.lines().anyMatch(line -> line.matches("Rows W4\\. .*2026-01-04.*")), page);
+        assertTrue(page.lines().anyMatch(line -> line.matches("Rows .*W7\\. .*2026-01-02.*")), page);
+        assertFalse(page.contains("2026-01-03"), page);
         assertFalse(page.contains("Atomix"), page);
-        assertFalse(PerformancePage.render("{{workloads}}", new Archive(List.of(whole, earlier)))
-                .contains("777 ns"));
+        assertEquals(List.of(whole), SuiteResult.read(file).updatedBy(whole).runs());
     }
 
     private static Run at(Run run, String finished, String mode, String only) {
@@ -105,10 +126,19 @@ class DocsTest {
 
     @Test
     void brokenFile_isNamed() throws IOException {
-        Files.writeString(folder.resolve("2026-01-02-abc1234.json"), "{}");
-        String message = assertThrows(IllegalArgumentException.class, () -> Archive.read(folder))
+        assertEquals("updates.json: not a list of runs", refusalOf("{}"));
+        assertEquals("updates.json: not a list of runs", refusalOf("[]"));
+        assertTrue(refusalOf("[{}]").startsWith("updates.json: not a run"));
+        assertTrue(refusalOf("[{").startsWith("updates.json: "));
+        assertEquals(
+                "updates.json: has a run that belongs in workloads.json",
+                refusalOf(SuiteResult.of(ReportTest.run(ReportTest.RAW)).json()));
+    }
+
+    private String refusalOf(String json) throws IOException {
+        Files.writeString(folder.resolve("updates.json"), json);
+        return assertThrows(IllegalArgumentException.class, () -> Archive.read(folder))
                 .getMessage();
-        assertTrue(message.startsWith("2026-01-02-abc1234.json: not the file of a run"), message);
     }
 
     @Test

@@ -26,19 +26,19 @@ class RegressionTest {
 
     @Test
     void sameRatios_pass_howeverFastTheMachine() {
-        Regression regression = new Regression(BEFORE, run("190, 200, 210", "90, 100, 110"));
+        Regression regression = new Regression(SuiteResult.of(BEFORE), run("190, 200, 210", "90, 100, 110"));
         assertEquals(1, regression.compared());
         assertEquals(List.of(), regression.slower());
     }
 
     @Test
     void justWithinTheBound_passes() {
-        assertEquals(List.of(), new Regression(BEFORE, run("32, 32, 32", "10, 10, 10")).slower());
+        assertEquals(List.of(), new Regression(SuiteResult.of(BEFORE), run("32, 32, 32", "10, 10, 10")).slower());
     }
 
     @Test
     void clearlyBeyondTheBound_fails_andSaysByHowMuch() {
-        Regression regression = new Regression(BEFORE, run("49, 50, 51", "10, 10, 10"));
+        Regression regression = new Regression(SuiteResult.of(BEFORE), run("49, 50, 51", "10, 10, 10"));
         assertEquals(
                 List.of("W5 set: one delta at N, N = 1,000 takes 5.00x of the floor, 2.00x before"),
                 regression.slower());
@@ -47,21 +47,21 @@ class RegressionTest {
 
     @Test
     void beyondTheBound_butWithinTheNoise_passes() {
-        Regression regression = new Regression(BEFORE, run("20, 50, 90", "10, 10, 40"));
+        Regression regression = new Regression(SuiteResult.of(BEFORE), run("20, 50, 90", "10, 10, 40"));
         assertEquals(List.of(), regression.slower());
         assertTrue(regression.text().contains("within the noise"), regression::text);
     }
 
     @Test
     void faster_passes() {
-        assertEquals(List.of(), new Regression(BEFORE, run("5, 5, 5", "10, 10, 10")).slower());
+        assertEquals(List.of(), new Regression(SuiteResult.of(BEFORE), run("5, 5, 5", "10, 10, 10")).slower());
     }
 
     @Test
     void rowsThatOneRunLacks_areNotCompared() {
         Run floorOnly = ReportTest.run("[" + row("FLOOR", "10") + "]");
-        assertEquals(0, new Regression(BEFORE, floorOnly).compared());
-        assertEquals(0, new Regression(floorOnly, BEFORE).compared());
-        assertEquals(0, new Regression(ReportTest.run("[]"), BEFORE).compared());
+        assertEquals(0, new Regression(SuiteResult.of(BEFORE), floorOnly).compared());
+        assertEquals(0, new Regression(SuiteResult.of(floorOnly), BEFORE).compared());
+        assertEquals(0, new Regression(SuiteResult.of(ReportTest.run("[]")), BEFORE).compared());
     }
 }

@@ -67,8 +67,15 @@ class ReportTest {
         return JsonParser.parseString(text).getAsJsonArray();
     }
 
+    private static List<String> behind(Run run) {
+        return RunPages.behind(SuiteResult.of(run));
+    }
+
     private static List<String> page(String raw) {
-        return RunPages.files(run(raw)).get("2026-01-02-abc1234.md").lines().toList();
+        return RunPages.files(SuiteResult.of(run(raw)))
+                .get("workloads.md")
+                .lines()
+                .toList();
     }
 
     @Test
@@ -111,7 +118,7 @@ class ReportTest {
                 "17.0.15",
                 List.of(),
                 new Results(written));
-        String page = RunPages.files(run).get("2026-01-02-abc1234-network.md");
+        String page = RunPages.files(SuiteResult.of(run)).get("network.md");
         assertTrue(page.contains("| TLS 1.3 | 45,678 |  | 123 us |  |  |"), page);
         assertTrue(page.contains("| JGroups | 8 |  |  |  | 120 B |"), page);
         assertTrue(page.contains("JDK 17.0.15; full run: at fixed rates"), page);
@@ -162,20 +169,18 @@ class ReportTest {
                 List.of(
                         "W4 set: join of full states, N = 100,000: target missed, 2.00x of the floor instead of at most 0.50x"
                                 + "; 1.25x of Atomix"),
-                RunPages.behind(run(RAW)));
+                behind(run(RAW)));
         assertEquals(
                 List.of("W7 set: bytes, N = 10,000: target missed, 390,001 B instead of at most 390,000 B"),
-                RunPages.behind(run("[" + Results.entry(Measure.WIRE_BYTES, 10_000, "OURS", 390_001) + "]")));
-        assertEquals(
-                List.of(),
-                RunPages.behind(run("[" + Results.entry(Measure.WIRE_BYTES, 10_000, "OURS", 390_000) + "]")));
+                behind(run("[" + Results.entry(Measure.WIRE_BYTES, 10_000, "OURS", 390_001) + "]")));
+        assertEquals(List.of(), behind(run("[" + Results.entry(Measure.WIRE_BYTES, 10_000, "OURS", 390_000) + "]")));
     }
 
     @Test
     void behind_knowsThatATargetMayHoldForLargeSizesOnly() {
         assertEquals(
                 List.of("W4 set: join of full states, N = 1,000: 1.25x of Atomix"),
-                RunPages.behind(run(RAW.replace("100000\"", "1000\""))));
+                behind(run(RAW.replace("100000\"", "1000\""))));
     }
 
     @Test
@@ -188,14 +193,14 @@ class ReportTest {
                   "params": {"order": "RANDOM", "size": "1000"},
                   "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[%s]]}}]
                 """;
-        assertEquals(List.of(), RunPages.behind(run(raw.formatted("3000.0"))));
-        assertEquals(1, RunPages.behind(run(raw.formatted("3010.0"))).size());
+        assertEquals(List.of(), behind(run(raw.formatted("3000.0"))));
+        assertEquals(1, behind(run(raw.formatted("3010.0"))).size());
         assertTrue(page(raw.formatted("2500.0")).contains("| shuffled | 2.50 ns | 400,000,000 | 2.50x |  |  |"));
     }
 
     @Test
     void chart_isWellFormed_andPlacesMarksByTheLogarithmOfTheirRatio() throws Exception {
-        Document document = xml(RunPages.files(run(RAW)).get("2026-01-02-abc1234.svg"));
+        Document document = xml(RunPages.files(SuiteResult.of(run(RAW))).get("workloads.svg"));
         double floor = hinted(document, "W4 set: join of full states, N = 100,000, floor");
         double ours = hinted(document, "W4 set: join of full states, N = 100,000, ours");
         double pekko = hinted(document, "W4 set: join of full states, N = 100,000, Pekko");
@@ -219,8 +224,8 @@ class ReportTest {
                 "25.0.1",
                 List.of(),
                 results(raw + "]"));
-        assertEquals("2026-01-02-abc1234-curves-jdk25", curves.name());
-        Document document = xml(RunPages.files(curves).get("2026-01-02-abc1234-curves-jdk25-heap.svg"));
+        assertEquals("curves-jdk25", curves.name());
+        Document document = xml(RunPages.files(SuiteResult.of(curves)).get("curves-jdk25-heap.svg"));
         double first = hinted(document, "set of N, beyond the elements, 1,000, ours");
         double second = hinted(document, "set of N, beyond the elements, 10,000, ours");
         double third = hinted(document, "set of N, beyond the elements, 1,000,000, ours");
@@ -250,7 +255,7 @@ class ReportTest {
     @Test
     void json_readsBack_withoutPathsOfTheMachine() {
         Run run = run(RAW);
-        String json = RunPages.files(run).get("2026-01-02-abc1234.json");
+        String json = run.json();
         Run again = Run.parse(json);
         assertEquals(json, again.json());
         assertEquals(run.results().figures(), again.results().figures());
@@ -262,6 +267,6 @@ class ReportTest {
     void json_ofSomethingElse_isRefused() {
         String message = assertThrows(IllegalArgumentException.class, () -> Run.parse("{\"failed\": []}"))
                 .getMessage();
-        assertEquals("not the file of a run: no kind", message);
+        assertEquals("not a run: no kind", message);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Measures the cost of a change in clusters of many nodes, on virtual time, with the real replicas and protocols: how long it takes to
  * reach every node, and how many bytes that needs. Lost packets are retransmitted, as by TCP. {@code -Dcrdt4j.sizes=100,1000
  * -Dcrdt4j.losses=0,0.1,0.3} measures other sizes and loss rates, all rates one after the other in the same cluster. The table is written
- * to {@code target/cluster-sizes.md}, and the figures as a benchmark run to {@code target/cluster-sizes.json}. Copied to
+ * to {@code target/cluster-sizes.md}, and the figures as a benchmark result to {@code target/simulated.json}. Copied to
  * benchmarks/results, with commit and date filled in, they appear in docs/performance.md.
  */
 final class ClusterSizeTest {
@@ -212,6 +212,6 @@ final class ClusterSizeTest {
         Path file = Path.of("target", "cluster-sizes.md");
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, table);
-        Files.writeString(file.resolveSibling("cluster-sizes.json"), run(rows));
+        Files.writeString(file.resolveSibling("simulated.json"), "[" + run(rows).strip() + "]\n");
     }
 }
