@@ -10,7 +10,7 @@ import org.crdt4j.error.LimitExceededException;
 final class ByteWriter {
 
     private static final int INITIAL = 128;
-    private static final int MOST_TO_KEEP = 1 << 20;
+    private static final int MAX_TO_KEEP = 1 << 20;
     private static final byte[] NONE = {};
 
     /* room for up to ten bytes is reserved for a number, even if it needs only one */
@@ -30,7 +30,7 @@ final class ByteWriter {
     void reset() {
         size = 0;
         items = 0;
-        if (bytes.length > MOST_TO_KEEP) {
+        if (bytes.length > MAX_TO_KEEP) {
             bytes = NONE;
         }
     }

@@ -21,11 +21,11 @@ final class Compression {
     static final int MARK = 0x80;
 
     /** The minimum length of messages that are compressed. */
-    static final int LEAST = 256;
+    static final int MIN = 256;
 
     private static final int LEVEL = 5;
     private static final int SAMPLE = 16 << 10;
-    private static final int LEAST_TO_SAMPLE = 4 * SAMPLE;
+    private static final int MIN_TO_SAMPLE = 4 * SAMPLE;
     private static final int SAMPLE_GAIN = 50;
 
     /* deflate encodes at most 258 bytes in two bits */
@@ -36,13 +36,13 @@ final class Compression {
 
     /** Returns the compressed form of the message at the start of a buffer, or a copy of the message if that is not longer. */
     static byte[] compress(byte[] buffer, int length, Limits limits) {
-        if (length >= LEAST) {
+        if (length >= MIN) {
             ByteWriter header = new ByteWriter(limits);
             header.write(MARK);
             header.writeVarint(length);
             Deflater deflater = new Deflater(LEVEL);
             try {
-                byte[] target = new byte[Math.min(length, length / 2 + LEAST)];
+                byte[] target = new byte[Math.min(length, length / 2 + MIN)];
                 deflater.setStrategy(strategy(deflater, buffer, length, target));
                 deflater.setInput(buffer, 0, length);
                 deflater.finish();
@@ -72,7 +72,7 @@ final class Compression {
     }
 
     private static int strategy(Deflater deflater, byte[] buffer, int length, byte[] scratch) {
-        if (length < LEAST_TO_SAMPLE) {
+        if (length < MIN_TO_SAMPLE) {
             return Deflater.FILTERED;
         }
         int withSearch = sizeOfSample(deflater, Deflater.FILTERED, buffer, length, scratch);

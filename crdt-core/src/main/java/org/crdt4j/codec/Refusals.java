@@ -9,8 +9,8 @@ import org.crdt4j.error.IncompatibleTypeException;
 /** The exceptions for well-formed values that cannot be used here. */
 final class Refusals {
 
-    private static final int MOST_CLASSES = 8;
-    private static final int MOST_LETTERS = 60;
+    private static final int MAX_CLASSES = 8;
+    private static final int MAX_LETTERS = 60;
 
     private Refusals() {}
 
@@ -55,16 +55,16 @@ final class Refusals {
         }
         String first = registered.stream()
                 .sorted(Comparator.comparingInt(KnownClass::id))
-                .limit(MOST_CLASSES)
+                .limit(MAX_CLASSES)
                 .map(known -> known.id() + " " + known.type().getSimpleName())
                 .collect(Collectors.joining(", ", "registered: ", ""));
-        int more = registered.size() - MOST_CLASSES;
+        int more = registered.size() - MAX_CLASSES;
         return more > 0 ? first + " and " + more + " more" : first;
     }
 
     /** Returns the beginning of a text from a message, with control characters replaced. */
     static String shorten(String text) {
-        String start = text.length() > MOST_LETTERS ? text.substring(0, MOST_LETTERS) + "..." : text;
+        String start = text.length() > MAX_LETTERS ? text.substring(0, MAX_LETTERS) + "..." : text;
         return start.replaceAll("[^\\p{Graph} ]", "?");
     }
 }

@@ -7,7 +7,7 @@ import org.crdt4j.error.LimitExceededException;
 /** Collects the parts of a snapshot in memory, for a storage that only accepts whole snapshots. */
 final class CollectedSnapshot implements SnapshotWriter {
 
-    private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
+    private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
     private final Storage storage;
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
@@ -18,8 +18,8 @@ final class CollectedSnapshot implements SnapshotWriter {
 
     @Override
     public void add(byte[] part) {
-        if ((long) parts.size() + part.length > MOST_BYTES) {
-            throw new LimitExceededException("a snapshot of more than " + MOST_BYTES
+        if ((long) parts.size() + part.length > MAX_BYTES) {
+            throw new LimitExceededException("a snapshot of more than " + MAX_BYTES
                     + " bytes, which this storage takes only whole: let it take parts (Storage.beginSnapshot)");
         }
         parts.writeBytes(part);

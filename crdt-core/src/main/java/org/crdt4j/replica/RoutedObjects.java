@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final ObjectAccess access = new Access();
     private final Set<Kept<?, ?, ?>> listening = ConcurrentHashMap.newKeySet();
@@ -164,7 +164,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             if (over || !replica.equals(before) || before.equals(after)) {
                 return;
             }
-            before.listenerCalls().awaitListeners(PATIENCE); // the previous replica first delivers its queued changes
+            before.listenerCalls().awaitListeners(TIMEOUT); // the previous replica first delivers its queued changes
             present.close();
             replica = after;
             present = first != null

@@ -20,10 +20,10 @@ final class Authors {
     static final long UNKNOWN = -1;
 
     /** The greatest number of an element. */
-    static final long MOST = (1L << 44) - 2;
+    static final long MAX_NUMBER = (1L << 44) - 2;
 
     private static final int BITS = 44;
-    private static final int MOST_AUTHORS = (1 << 20) - 1;
+    private static final int MAX_AUTHORS = (1 << 20) - 1;
 
     /** The owner that may add authors. */
     final Owner key;
@@ -68,7 +68,7 @@ final class Authors {
     /** Returns the name of an element, or {@link #UNKNOWN} if its author has no number. */
     long find(ReplicaId origin, long number) {
         int author = origins.find(origin);
-        return author < 0 || number > MOST ? UNKNOWN : (long) author << BITS | number;
+        return author < 0 || number > MAX_NUMBER ? UNKNOWN : (long) author << BITS | number;
     }
 
     /** Returns the name of a parent; null is the start. */
@@ -78,8 +78,8 @@ final class Authors {
 
     /** Numbers a replica that has no number yet. */
     void add(ReplicaId origin) {
-        if (size() == MOST_AUTHORS) {
-            throw new LimitExceededException("a text or list by more than " + MOST_AUTHORS + " authors: compact it");
+        if (size() == MAX_AUTHORS) {
+            throw new LimitExceededException("a text or list by more than " + MAX_AUTHORS + " authors: compact it");
         }
         origins.add(origin);
     }

@@ -121,7 +121,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
         Dot event = in.readDot(Dot::new);
         Dot first = in.readDot(Dot::new);
         long further = in.readCount();
-        if (first.counter() > Authors.MOST || further > Authors.MOST - first.counter()) {
+        if (first.counter() > Authors.MAX_NUMBER || further > Authors.MAX_NUMBER - first.counter()) {
             throw SequenceFormat.beyondBounds();
         }
         if (further < Integer.MAX_VALUE) {
@@ -137,7 +137,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
         int kind = (int) (head % KINDS);
         long length = head / KINDS + 1;
         Dot first = in.readDot(Dot::new);
-        if (length > Integer.MAX_VALUE || first.counter() > Authors.MOST - length) {
+        if (length > Integer.MAX_VALUE || first.counter() > Authors.MAX_NUMBER - length) {
             throw SequenceFormat.beyondBounds();
         }
         if (kind == PREVIOUS && first.counter() == 1) {

@@ -109,8 +109,8 @@ final class Order {
         if (authors.key != key) {
             authors = new Authors(key, authors);
         }
-        if (number > Authors.MOST) {
-            throw new LimitExceededException("more than " + Authors.MOST
+        if (number > Authors.MAX_NUMBER) {
+            throw new LimitExceededException("more than " + Authors.MAX_NUMBER
                     + " events of one replica: texts and lists cannot number further elements");
         }
         authors.add(origin);
@@ -258,7 +258,7 @@ final class Order {
         if (name == Authors.UNKNOWN) {
             return high;
         }
-        long last = name + Math.min(high, Authors.MOST) - low;
+        long last = name + Math.min(high, Authors.MAX_NUMBER) - low;
         long next = firstOf(name, last);
         return next > last ? high : low + (next - name) - 1;
     }

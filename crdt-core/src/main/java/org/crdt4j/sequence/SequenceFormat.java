@@ -168,7 +168,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
             head.length = (int) length;
             head.first = head.gap
                     + (previous != null && previous.origin.equals(head.origin) ? previous.first + previous.length : 1);
-            if (head.first + length - 1 > Authors.MOST) {
+            if (head.first + length - 1 > Authors.MAX_NUMBER) {
                 throw beyondBounds();
             }
             visible += head.isRemoved ? 0 : length;
@@ -180,7 +180,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
     /** Refuses names that no element can have. */
     static void checkBounds(CausalContext names) {
         names.forEachInterval((origin, low, high) -> {
-            if (high > Authors.MOST) {
+            if (high > Authors.MAX_NUMBER) {
                 throw beyondBounds();
             }
         });

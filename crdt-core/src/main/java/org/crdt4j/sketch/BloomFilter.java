@@ -33,7 +33,7 @@ public final class BloomFilter extends Sketch {
     static final String NAME = "bloom-filter";
 
     private static final Pattern FULL_NAME = Pattern.compile(NAME + "\\(([1-9]\\d{1,8}),([1-9]\\d?)\\)");
-    private static final double LEAST_RATE = 1e-9;
+    private static final double MIN_RATE = 1e-9;
     private static final double GREATEST_RATE = 0.5;
     private static final double LN_2 = Math.log(2);
 
@@ -78,8 +78,8 @@ public final class BloomFilter extends Sketch {
         if (expectedInsertions < 1) {
             throw new IllegalArgumentException("at least 1 insertion must be expected, not " + expectedInsertions);
         }
-        if (!(LEAST_RATE <= falsePositiveRate && falsePositiveRate <= GREATEST_RATE)) {
-            throw new IllegalArgumentException("the false-positive rate must be from " + LEAST_RATE + " to "
+        if (!(MIN_RATE <= falsePositiveRate && falsePositiveRate <= GREATEST_RATE)) {
+            throw new IllegalArgumentException("the false-positive rate must be from " + MIN_RATE + " to "
                     + GREATEST_RATE + ", not " + falsePositiveRate);
         }
         double words = Math.ceil(-Math.log(falsePositiveRate) * expectedInsertions / (LN_2 * LN_2) / Long.SIZE);

@@ -23,7 +23,7 @@ public final class Marks implements Delta<Marks> {
     private static final int[] NO_MARKS = {};
 
     /* every shape has a multiple of this number of bytes, and at least twice as many */
-    private static final int LEAST_BYTES = Long.BYTES;
+    private static final int MIN_BYTES = Long.BYTES;
 
     private final Shape shape;
     private final int[] few;
@@ -90,7 +90,7 @@ public final class Marks implements Delta<Marks> {
                             new Marks(shape, Arrays.copyOfRange(few, 0, middle), null),
                             new Marks(shape, Arrays.copyOfRange(few, middle, few.length), null));
         }
-        int middle = from + (to - from) / 2 / LEAST_BYTES * LEAST_BYTES;
+        int middle = from + (to - from) / 2 / MIN_BYTES * MIN_BYTES;
         return middle == from
                 ? List.of()
                 : List.of(new Marks(shape, few, all, from, middle), new Marks(shape, few, all, middle, to));

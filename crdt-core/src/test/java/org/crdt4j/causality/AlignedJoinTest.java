@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class AlignedJoinTest {
 
-    private static final int MOST_CHANGES = 12;
+    private static final int MAX_CHANGES = 12;
 
     /** A replica of an object, and its changes since the common history. */
     private static final class Side<S extends DotStore<S>, T extends CausalCrdt<S, ?>> {
@@ -64,7 +64,7 @@ class AlignedJoinTest {
             Side<S, T> mine = sides.get(random.nextInt(2));
             Side<S, T> theirs = sides.get(2 + random.nextInt(sides.size() - 2));
             for (Side<S, T> side : List.of(mine, theirs)) {
-                for (int change = random.nextInt(MOST_CHANGES); change > 0; change--) {
+                for (int change = random.nextInt(MAX_CHANGES); change > 0; change--) {
                     side.deltas.add(work.change(side.object, random.nextInt(keys + 10), random));
                 }
             }

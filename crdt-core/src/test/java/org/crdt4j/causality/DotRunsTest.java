@@ -15,12 +15,12 @@ class DotRunsTest {
 
     private static final ReplicaId ONE = new ReplicaId(1, 0);
     private static final ReplicaId OTHER = new ReplicaId(2, 0);
-    private static final int MOST = 40;
+    private static final int MAX = 40;
 
     private static MutableCausalContext drawContext(SplittableRandom random) {
         MutableCausalContext context = new MutableCausalContext();
         for (int left = random.nextInt(8); left > 0; left--) {
-            long low = 1L + random.nextInt(MOST);
+            long low = 1L + random.nextInt(MAX);
             context.addInterval(random.nextBoolean() ? ONE : OTHER, low, low + random.nextInt(6));
         }
         return context;
@@ -41,7 +41,7 @@ class DotRunsTest {
                 context.or(other),
                 context.without(other),
                 other.without(plain));
-        long low = 1L + random.nextInt(MOST);
+        long low = 1L + random.nextInt(MAX);
         long high = low + random.nextInt(12);
         for (DotCover cover : covers) {
             long end = cover.alikeUntil(ONE, low, high);
@@ -64,7 +64,7 @@ class DotRunsTest {
         List<Dot> dots = new ArrayList<>();
         for (int left = random.nextInt(12); left > 0; left--) {
             ReplicaId origin = random.nextBoolean() ? ONE : OTHER;
-            long low = 1L + random.nextInt(MOST);
+            long low = 1L + random.nextInt(MAX);
             long high = low + (random.nextBoolean() ? 0 : random.nextInt(6));
             if (low == high) {
                 runs.accept(origin, low);

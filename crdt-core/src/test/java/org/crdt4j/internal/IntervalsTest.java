@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Compares interval sets with sets of single numbers; also tests the ends of the number range. */
 class IntervalsTest {
 
-    private static final int MOST = 24;
+    private static final int MAX = 24;
     private static final long END = Long.MAX_VALUE;
 
     @Property
@@ -35,8 +35,8 @@ class IntervalsTest {
             NavigableSet<Long> expected = new TreeSet<>(model);
             switch (random.nextInt(4)) {
                 case 0 -> {
-                    long low = 1L + random.nextInt(MOST);
-                    long high = Math.min(MOST, low + random.nextInt(5));
+                    long low = 1L + random.nextInt(MAX);
+                    long high = Math.min(MAX, low + random.nextInt(5));
                     result = Intervals.union(set, new long[] {low, high});
                     addRange(expected, low, high);
                 }
@@ -62,8 +62,8 @@ class IntervalsTest {
     private static NavigableSet<Long> draw(SplittableRandom random) {
         NavigableSet<Long> numbers = new TreeSet<>();
         for (int left = random.nextInt(5); left > 0; left--) {
-            long low = 1L + random.nextInt(MOST);
-            addRange(numbers, low, Math.min(MOST, low + random.nextInt(3)));
+            long low = 1L + random.nextInt(MAX);
+            addRange(numbers, low, Math.min(MAX, low + random.nextInt(3)));
         }
         return numbers;
     }
@@ -90,7 +90,7 @@ class IntervalsTest {
     }
 
     private static void assertSameAnswers(NavigableSet<Long> model, long[] set) {
-        for (long number = 0; number <= MOST + 2; number++) {
+        for (long number = 0; number <= MAX + 2; number++) {
             assertEquals(model.contains(number), Intervals.contains(set, number), "contains " + number);
         }
         assertEquals(model.isEmpty() ? 0 : model.last(), Intervals.max(set));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class TimedWritesTest {
 
     private static final int REPLICAS = 3;
-    private static final int MOST_KEYS = 60;
+    private static final int MAX_KEYS = 60;
 
     /** One replica twice: without an observer, and with one, so that every step takes the general path. */
     private static final class Twins {
@@ -62,7 +62,7 @@ class TimedWritesTest {
             assertEquals(observed.size(), silent.size());
             assertEquals(observed.value(), silent.value());
             assertEquals(observed.entries(), silent.entries());
-            for (int key = 0; key < MOST_KEYS; key++) {
+            for (int key = 0; key < MAX_KEYS; key++) {
                 assertEquals(observed.get(key), silent.get(key));
             }
         }
@@ -95,7 +95,7 @@ class TimedWritesTest {
         for (int number = 0; number < REPLICAS; number++) {
             replicas.add(new Twins(number, now));
         }
-        int keys = 1 + random.nextInt(MOST_KEYS - 2);
+        int keys = 1 + random.nextInt(MAX_KEYS - 2);
         for (int step = 0; step < 80; step++) {
             Twins one = replicas.get(random.nextInt(REPLICAS));
             Twins other = replicas.get(random.nextInt(REPLICAS));

@@ -28,7 +28,7 @@ class RandomRetirementsTest {
 
     private static final int RUNS = Scale.of(20);
     private static final int STEPS = 120;
-    private static final int MOST = 6;
+    private static final int MAX = 6;
 
     @Test
     void whoeverIsRetiredWhenever_everythingCountsOnce() {
@@ -124,7 +124,7 @@ class RandomRetirementsTest {
                     retireAny(site);
                 } else if (choice < 95) {
                     restart(site);
-                } else if (choice < 97 && sites.size() < MOST) {
+                } else if (choice < 97 && sites.size() < MAX) {
                     add();
                 } else if (site != other && sites.size() > 2) {
                     Talk.exchange(site.replica, other.replica); // it leaves in order

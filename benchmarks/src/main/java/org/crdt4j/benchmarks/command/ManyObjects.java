@@ -14,7 +14,7 @@ final class ManyObjects {
     private static final int PEKKO_LIMIT = 100_000;
     private static final int MANY_CHANGES = 10_000;
     private static final int FEW_OBJECTS = 1_000;
-    private static final int MOST_OBJECTS = 1_000_000;
+    private static final int MAX_OBJECTS = 1_000_000;
 
     private ManyObjects() {}
 
@@ -30,7 +30,7 @@ final class ManyObjects {
         List<Step> steps = new ArrayList<>();
         boolean isAlsoAmongMost =
                 mode == Request.Mode.FULL && (measure == Measure.UPDATE_INCREMENT || measure == Measure.UPDATE_ADD);
-        List<Integer> sizes = isAlsoAmongMost ? List.of(FEW_OBJECTS, MOST_OBJECTS) : List.of(FEW_OBJECTS);
+        List<Integer> sizes = isAlsoAmongMost ? List.of(FEW_OBJECTS, MAX_OBJECTS) : List.of(FEW_OBJECTS);
         for (int size : sizes) {
             for (Version version : Version.values()) {
                 Map<String, String> parameters = Map.of("contender", version.name(), "size", "" + size);

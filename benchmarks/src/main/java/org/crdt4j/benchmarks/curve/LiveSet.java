@@ -22,8 +22,8 @@ public class LiveSet {
     /** The number of operations per invocation. */
     static final int BATCH = 50;
 
-    private static final int LEAST = 1_000;
-    private static final int MOST = 100_000;
+    private static final int MIN = 1_000;
+    private static final int MAX = 100_000;
     private static final int AUTHOR = 3;
 
     /** The implementation to measure. */
@@ -46,7 +46,7 @@ public class LiveSet {
     public void build() {
         Library library = contender.library();
         elements = Elements.base(size);
-        others = Elements.extra(Math.max(LEAST, Math.min(size, MOST)));
+        others = Elements.extra(Math.max(MIN, Math.min(size, MAX)));
         set = filled(library, elements, AUTHOR);
         author = library.set(AUTHOR);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Arrivals {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long NAP_NANOS = 20_000;
 
     /** Updates whose latency is measured: the number of the first one, the due times, and the latencies. */
@@ -50,7 +50,7 @@ final class Arrivals {
 
     /** Waits until the far end has received the given number of updates. */
     void await(long count) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (heard < count) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException("only " + heard + " of " + count + " updates have arrived");

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterMeter {
 
     private static final long BETWEEN_CHANGES_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     /**
      * The extent of the measurement.
@@ -49,8 +49,8 @@ final class ClusterMeter {
         /** Waits until all nodes have received it, and returns the time of the last arrival. */
         long awaitEverywhere() throws IOException {
             try {
-                if (!missing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                    throw new IOException("a change has not reached all nodes after " + PATIENCE_SECONDS + " s");
+                if (!missing.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    throw new IOException("a change has not reached all nodes after " + TIMEOUT_SECONDS + " s");
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

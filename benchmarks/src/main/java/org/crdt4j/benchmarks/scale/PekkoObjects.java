@@ -27,7 +27,7 @@ import org.apache.pekko.pattern.Patterns;
  */
 final class PekkoObjects implements Named {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int BATCH = 500;
     private static final String CONFIGURATION = """
         pekko.library-extensions = []
@@ -63,7 +63,7 @@ final class PekkoObjects implements Named {
     public void update(int[] objects) {
         List<CompletionStage<Object>> answers = new ArrayList<>();
         for (int object : objects) {
-            answers.add(Patterns.ask(replicator, update(object), PATIENCE));
+            answers.add(Patterns.ask(replicator, update(object), TIMEOUT));
         }
         for (CompletionStage<Object> answer : answers) {
             if (!(joined(answer) instanceof Replicator.UpdateSuccess<?>)) {
@@ -104,7 +104,7 @@ final class PekkoObjects implements Named {
     public long read(int[] objects) {
         List<CompletionStage<Object>> answers = new ArrayList<>();
         for (int object : objects) {
-            answers.add(Patterns.ask(replicator, new Replicator.Get<>(key(object), Replicator.readLocal()), PATIENCE));
+            answers.add(Patterns.ask(replicator, new Replicator.Get<>(key(object), Replicator.readLocal()), TIMEOUT));
         }
         long sum = 0;
         for (CompletionStage<Object> answer : answers) {
@@ -132,7 +132,7 @@ final class PekkoObjects implements Named {
 
     @Override
     public void close() {
-        Patterns.gracefulStop(replicator, PATIENCE).toCompletableFuture().join();
+        Patterns.gracefulStop(replicator, TIMEOUT).toCompletableFuture().join();
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().join();
     }

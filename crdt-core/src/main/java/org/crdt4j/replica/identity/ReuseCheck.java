@@ -21,7 +21,7 @@ public final class ReuseCheck implements IdentityGuard {
      * never sent is not: it may have started from a copy of this storage. So this replica requests the objects that these events have changed,
      * and compares them with its own. Until then it neither answers nor joins rows, since either would remove content. */
 
-    private static final int MOST_REQUESTS = 10;
+    private static final int MAX_REQUESTS = 10;
 
     /* a message of an answer */
     private record Part(Message.AnswerId answer, int index) {}
@@ -104,7 +104,7 @@ public final class ReuseCheck implements IdentityGuard {
         } else if (message instanceof Message.RangeDigest scan && !scan.range().isComparison() && requests > 0) {
             return Reactions.replying(List.of(replies.rangePull(scan.range())));
         }
-        return requests++ < MOST_REQUESTS
+        return requests++ < MAX_REQUESTS
                 ? Reactions.replying(
                         List.of(replies.pullRows(events.without(state.received().shortVersion()))))
                 : null;

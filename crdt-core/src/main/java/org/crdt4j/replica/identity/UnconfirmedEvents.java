@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class UnconfirmedEvents {
 
     /* these bound the memory of a replica that has no peers */
-    private static final int MOST_OBJECTS = 100_000;
-    private static final int MOST_DOTS = 500_000;
+    private static final int MAX_OBJECTS = 100_000;
+    private static final int MAX_DOTS = 500_000;
 
     /**
      * An object before its first change.
@@ -85,7 +85,7 @@ public final class UnconfirmedEvents {
             return;
         }
         changed.put(entry.name(), new Before(entry, entry.clock().contiguous(state.id()), earlierContent(entry)));
-        if (changed.size() > MOST_OBJECTS) {
+        if (changed.size() > MAX_OBJECTS) {
             end();
         }
     }
@@ -106,7 +106,7 @@ public final class UnconfirmedEvents {
         int count = entry instanceof DottedEntry<?, ?, ?> dotted
                 ? DotLimit.count(state.settings().batchLimits().partDots(), dotted::forEachVisibleDot)
                 : -1;
-        if (count < 0 || dots + count > MOST_DOTS) {
+        if (count < 0 || dots + count > MAX_DOTS) {
             return null;
         }
         dots += count;

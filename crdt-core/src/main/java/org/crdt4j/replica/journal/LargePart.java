@@ -12,7 +12,7 @@ final class LargePart {
 
     /* For this many local changes, the work is left to the threads that receive messages. They have to do it, which slows them to the speed of
      * the snapshot. */
-    private static final int PATIENCE = 200;
+    private static final int MAX_DEFERRED_CHANGES = 200;
 
     private final Supplier<PendingParts> encoder;
     private final Consumer<Supplier<PendingParts>> taker;
@@ -40,7 +40,7 @@ final class LargePart {
 
     /** Counts a local change; returns true, once, when the work can no longer be left to other threads. */
     boolean pass() {
-        return passed.getAndIncrement() == PATIENCE;
+        return passed.getAndIncrement() == MAX_DEFERRED_CHANGES;
     }
 
     /** Returns when this or another thread has encoded the part. */

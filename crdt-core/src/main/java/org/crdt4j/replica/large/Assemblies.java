@@ -40,12 +40,12 @@ public final class Assemblies {
      * Each piece is stored when it arrives, except the last, which is stored when the row is joined. So during replay the last piece shows
      * that the row was complete. A snapshot contains the pieces of the rows that are open when it starts. */
 
-    private static final int MOST_OPEN = 16;
-    private static final int MOST_PIECES = 1 << 20;
-    private static final int MOST_FINISHED = 64;
+    private static final int MAX_OPEN = 16;
+    private static final int MAX_PIECES = 1 << 20;
+    private static final int MAX_FINISHED = 64;
 
     /* a transfer counts as interrupted after this many consecutive pieces of another row for the same object */
-    private static final int MOST_SILENT = 64;
+    private static final int MAX_SILENT = 64;
 
     /* up to this size in bytes, an object may be received twice */
     private static final long LITTLE = 16 << 20;
@@ -213,8 +213,8 @@ public final class Assemblies {
      * @return false if the piece is a duplicate or is not wanted now
      */
     public boolean add(Message.Piece piece, ObjectEntry<?, ?, ?> entry, Codec codec, HybridTimestamp notAfter) {
-        if (piece.index() >= MOST_PIECES) {
-            throw new LimitExceededException("a row of more than " + MOST_PIECES + " pieces");
+        if (piece.index() >= MAX_PIECES) {
+            throw new LimitExceededException("a row of more than " + MAX_PIECES + " pieces");
         }
         if (finished.contains(piece.whole())) {
             return false;
@@ -238,14 +238,14 @@ public final class Assemblies {
         for (Map.Entry<Message.AnswerId, Open<?, ?, ?>> each : List.copyOf(open.entrySet())) {
             Open<?, ?, ?> other = each.getValue();
             if (other.entry.name().equals(piece.row().name()) && !each.getKey().equals(piece.whole())) {
-                if (++other.silent > MOST_SILENT) {
+                if (++other.silent > MAX_SILENT) {
                     open.remove(each.getKey());
                 } else if (other.bytes > Math.max(LITTLE, bytes)) {
                     return false;
                 }
             }
         }
-        if (open.size() >= MOST_OPEN && !open.containsKey(piece.whole())) {
+        if (open.size() >= MAX_OPEN && !open.containsKey(piece.whole())) {
             open.remove(open.keySet().iterator().next());
         }
         return true;
@@ -276,7 +276,7 @@ public final class Assemblies {
     public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Codec codec, Join join) {
         Open<?, ?, ?> row = open.remove(last.whole());
         finished.add(last.whole());
-        if (finished.size() > MOST_FINISHED) {
+        if (finished.size() > MAX_FINISHED) {
             finished.remove(finished.iterator().next());
         }
         return row != null && row.joinTo(entry, last.row(), header, codec, join);

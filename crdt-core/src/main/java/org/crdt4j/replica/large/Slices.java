@@ -21,7 +21,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
     /* Each slice has the live dots between two positions of a FlatEventIndex. A stretch is divided until its content fits. Only one
      * stretch is processed at a time, so only a fraction of the object is ever copied, and only by reference. */
 
-    private static final int MOST_PARTS = 16;
+    private static final int MAX_PARTS = 16;
 
     /**
      * A slice.
@@ -108,7 +108,7 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
                 }
             }
         }
-        long parts = Math.max(2, Math.min(MOST_PARTS, sample.dots() / Math.max(1, partDots) + 1));
+        long parts = Math.max(2, Math.min(MAX_PARTS, sample.dots() / Math.max(1, partDots) + 1));
         List<FlatEventIndex.Place> places = sample.dividing((int) parts);
         if (places.isEmpty()) {
             return encodeEntry(content);

@@ -30,7 +30,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     private static final int ROOM = 1_000;
     private static final int FULL = 10 * ROOM;
     private static final int CALLS_OF_A_TASK = 100;
-    private static final long PATIENCE_NANOS = 1_000_000_000;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
 
     /* returned by poll instead of a merged call, which is made under the replica's lock */
     private static final Runnable MERGED = CallbackQueue::callNothing;
@@ -185,7 +185,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
 
     /* the wait is bounded: the called code may be waiting for this thread, which would deadlock */
     private void awaitRoom() {
-        long left = PATIENCE_NANOS;
+        long left = TIMEOUT_NANOS;
         countWaiting(1);
         try {
             while (size() > ROOM && !late && !isMerging() && left > 0) {

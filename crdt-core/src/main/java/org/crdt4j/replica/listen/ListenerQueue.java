@@ -18,7 +18,7 @@ final class ListenerQueue extends CallbackQueue {
      * may be waiting for this thread. Once a thread has given up, no other waits until the queue has been empty. */
 
     private static final long PAUSE_NANOS = 10_000_000;
-    private static final int MOST_PAUSES = 20;
+    private static final int MAX_PAUSES = 20;
     private static final int BLOCKED_PAUSES = 3;
 
     /** The executors of the calls. */
@@ -231,7 +231,7 @@ final class ListenerQueue extends CallbackQueue {
     private boolean awaitBriefly(Condition signalled, BooleanSupplier isDone) {
         int blocked = 0;
         try {
-            for (int pauses = 0; pauses < MOST_PAUSES && blocked < BLOCKED_PAUSES; pauses++) {
+            for (int pauses = 0; pauses < MAX_PAUSES && blocked < BLOCKED_PAUSES; pauses++) {
                 long before = taken();
                 for (long left = PAUSE_NANOS; left > 0 && !isDone.getAsBoolean(); ) {
                     left = signalled.awaitNanos(left);

@@ -29,7 +29,7 @@ public final class ClockCorrection implements Upkeep {
      * since it may have reached a peer whose clock was ahead too. */
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
-    private static final int MOST_WRITES_OF_AN_EVENT = 4_096;
+    private static final int MAX_WRITES_OF_AN_EVENT = 4_096;
 
     private final String name;
     private final ReplicaState state;
@@ -146,7 +146,7 @@ public final class ClockCorrection implements Upkeep {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(
             ObjectEntry<T, D, C> entry, HybridTimestamp latest) {
         long writes = 0;
-        int most = MOST_WRITES_OF_AN_EVENT;
+        int most = MAX_WRITES_OF_AN_EVENT;
         while (entry.hold(
                 crdt -> crdt instanceof CausalCrdt<?, ?> causal && FutureWrites.exist(causal, latest, this::isMine))) {
             try {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ValueHash {
 
     /* larger objects are left out */
-    private static final int MOST_ELEMENTS = 100_000;
+    private static final int MAX_ELEMENTS = 100_000;
     private static final int DEEPEST = 16;
 
     /* their hashCode is specified */
@@ -65,8 +65,8 @@ public final class ValueHash {
         if (!entry.isVisible() || !isTimeless) {
             return;
         }
-        if (DotLimit.isExceeded(MOST_ELEMENTS, entry::forEachVisibleDot)) {
-            work += MOST_ELEMENTS;
+        if (DotLimit.isExceeded(MAX_ELEMENTS, entry::forEachVisibleDot)) {
+            work += MAX_ELEMENTS;
             return;
         }
         long value = hashOf(entry);
@@ -117,7 +117,7 @@ public final class ValueHash {
 
     private long elements(Collection<?> elements, int depth) {
         long result = elements.size();
-        if (elements.size() <= MOST_ELEMENTS) {
+        if (elements.size() <= MAX_ELEMENTS) {
             long order = elements instanceof List ? 31 : 1;
             for (Object element : elements) {
                 result = order * result + hash(element, depth + 1);

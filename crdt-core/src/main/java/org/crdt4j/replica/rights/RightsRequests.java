@@ -42,7 +42,7 @@ public final class RightsRequests implements Upkeep {
     public static final String OBJECT = "\u0000rights";
 
     private static final long LONGEST_ROUND_NANOS = 1_000_000_000;
-    private static final int FEWEST_ROUNDS = 4;
+    private static final int MIN_ROUNDS = 4;
 
     private final LocalIdentity identity;
     private final ObjectStore objects;
@@ -97,7 +97,7 @@ public final class RightsRequests implements Upkeep {
     /** Requests rights until this replica has the given amount; returns whether it has. Must be called without the lock. */
     public boolean request(String counter, BigInteger amount, Duration timeout) throws InterruptedException {
         long left = TimeUnit.NANOSECONDS.convert(timeout);
-        long round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / FEWEST_ROUNDS));
+        long round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / MIN_ROUNDS));
         Set<ReplicaId> silent = new HashSet<>();
         while (true) {
             long patience = Math.min(round, left);

@@ -30,7 +30,7 @@ public final class FutureTimes {
      *   of the first. */
 
     /* a clock that was never set, or was set to another century, is off by more than this */
-    private static final long MOST_MILLIS = Duration.ofDays(3_653).toMillis();
+    private static final long MAX_MILLIS = Duration.ofDays(3_653).toMillis();
 
     private FutureTimes() {}
 
@@ -51,7 +51,7 @@ public final class FutureTimes {
             if (!refusal.isAboutClocks() || !takesLater(entry, notAfter)) {
                 throw refusal;
             }
-            return decoding.apply(HybridTimestamp.of(notAfter.millis() + MOST_MILLIS, 0));
+            return decoding.apply(HybridTimestamp.of(notAfter.millis() + MAX_MILLIS, 0));
         }
     }
 
@@ -71,7 +71,7 @@ public final class FutureTimes {
 
     private static <T extends Crdt<D, C>, D extends Delta<D>, C> boolean takesLater(
             ObjectEntry<T, D, C> entry, HybridTimestamp notAfter) {
-        return notAfter.millis() < HybridTimestamp.MAX_MILLIS - MOST_MILLIS
+        return notAfter.millis() < HybridTimestamp.MAX_MILLIS - MAX_MILLIS
                 && (entry.operations().isPresent()
                         || entry.hold(crdt -> crdt instanceof CausalCrdt<?, ?> causal && hasLater(causal, notAfter)));
     }

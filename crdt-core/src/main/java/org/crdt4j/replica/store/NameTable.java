@@ -16,11 +16,11 @@ final class NameTable {
      * and never changed again, so a reader can finish its search there. Peers choose names, and can make their hashes collide. So a search
      * is bounded, and names that find no slot go into a map that tolerates collisions. */
 
-    static final int MOST_PROBES = 16;
-    private static final int FEWEST_SLOTS = 16;
+    static final int MAX_PROBES = 16;
+    private static final int MIN_SLOTS = 16;
     private static final Object REMOVED = new Object();
 
-    private volatile Table table = new Table(FEWEST_SLOTS);
+    private volatile Table table = new Table(MIN_SLOTS);
     private int size;
 
     private static final class Table {
@@ -43,7 +43,7 @@ final class NameTable {
         /* Sets or removes the object of a name, and returns the previous one. A name is in the overflow only if all its slots are used. */
         @Nullable
         ObjectEntry<?, ?, ?> set(String name, @Nullable ObjectEntry<?, ?, ?> entry) {
-            for (int probe = 0; probe < MOST_PROBES; probe++) {
+            for (int probe = 0; probe < MAX_PROBES; probe++) {
                 int slot = slot(name.hashCode(), probe);
                 Object found = slots.get(slot);
                 if (found == null || isNamed(found, name)) {
@@ -70,7 +70,7 @@ final class NameTable {
     @Nullable
     ObjectEntry<?, ?, ?> get(String name) {
         Table present = table;
-        for (int probe = 0; probe < MOST_PROBES; probe++) {
+        for (int probe = 0; probe < MAX_PROBES; probe++) {
             Object found = present.slots.get(present.slot(name.hashCode(), probe));
             if (found == null || isNamed(found, name)) {
                 return (ObjectEntry<?, ?, ?>) found;
@@ -103,7 +103,7 @@ final class NameTable {
     /* at most a third of the new table is used */
     private void rebuild() {
         Table before = table;
-        Table after = new Table(Math.max(FEWEST_SLOTS, Integer.highestOneBit(3 * size) << 1));
+        Table after = new Table(Math.max(MIN_SLOTS, Integer.highestOneBit(3 * size) << 1));
         for (int slot = 0; slot < before.slots.length(); slot++) {
             if (before.slots.get(slot) instanceof ObjectEntry<?, ?, ?> entry) {
                 after.set(entry.name(), entry);

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** The latest pushed events, for peers that have missed a few. Not thread-safe. */
 public final class RecentEvents {
 
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     /* for a peer that lacks more events, the current objects are cheaper */
-    private static final int MOST_AGAIN = 512;
+    private static final int MAX_RESENT = 512;
 
-    private static final int FEWEST = 16;
+    private static final int MIN = 16;
 
     /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
-    private @Nullable PushedEvent[] events = new PushedEvent[FEWEST];
-    private int[] lengths = new int[FEWEST];
+    private @Nullable PushedEvent[] events = new PushedEvent[MIN];
+    private int[] lengths = new int[MIN];
     private final int most;
     private int first;
     private int size;
@@ -53,7 +53,7 @@ public final class RecentEvents {
         events[last] = event;
         lengths[last] = length;
         bytes += length;
-        while (bytes > MOST_BYTES) {
+        while (bytes > MAX_BYTES) {
             removeFirst();
         }
     }
@@ -131,7 +131,7 @@ public final class RecentEvents {
     public List<Message.AnyPush> find(CausalContext numbers) {
         List<PushedEvent> found = new ArrayList<>();
         long left = numbers.size();
-        for (int index = size - 1; index >= 0 && left > 0 && found.size() < MOST_AGAIN; index--) {
+        for (int index = size - 1; index >= 0 && left > 0 && found.size() < MAX_RESENT; index--) {
             PushedEvent event = events[at(index)];
             if (event != null && numbers.covers(event.origin(), event.last())) {
                 found.add(event);

@@ -20,7 +20,7 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
     private static final int ALWAYS_COPIED_BYTES = Thresholds.of(512);
     private static final int BYTES_PER_CHANGE = 8;
-    private static final int FEWEST_CHANGES = 64;
+    private static final int MIN_CHANGES = 64;
 
     private final int mostChanges;
     private int changes;
@@ -34,7 +34,7 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
     /** Returns an empty holder for an object whose encoded state has this size; null if the object is small. */
     static <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable SpareCopy<T, D, C> forSize(int bytes) {
-        return bytes < ALWAYS_COPIED_BYTES ? null : new SpareCopy<>(Math.max(FEWEST_CHANGES, bytes / BYTES_PER_CHANGE));
+        return bytes < ALWAYS_COPIED_BYTES ? null : new SpareCopy<>(Math.max(MIN_CHANGES, bytes / BYTES_PER_CHANGE));
     }
 
     /** Removes the copy and returns it; null if there is none. */

@@ -17,7 +17,7 @@ import org.crdt4j.internal.Article;
 public final class UnencodableObjects {
 
     private static final System.Logger LOG = System.getLogger("org.crdt4j.replica");
-    private static final int MOST_REASONS = 1_000;
+    private static final int MAX_REASONS = 1_000;
 
     private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, Long> failures = new HashMap<>();
@@ -28,7 +28,7 @@ public final class UnencodableObjects {
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
         failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
-        if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MOST_REASONS) {
+        if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MAX_REASONS) {
             reasons.put(entry.name(), reason);
             LOG.log(
                     System.Logger.Level.WARNING,

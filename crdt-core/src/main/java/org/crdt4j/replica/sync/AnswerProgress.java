@@ -14,8 +14,8 @@ public final class AnswerProgress {
     private static final int MAX_MESSAGES = 1 << 20;
 
     /* a message that is lost repeatedly has to arrive with another answer */
-    private static final int MOST_ATTEMPTS = 5;
-    private static final int MOST_AT_ONCE = 1_024;
+    private static final int MAX_ATTEMPTS = 5;
+    private static final int MAX_AT_ONCE = 1_024;
 
     private final BitSet come = new BitSet();
     private final BitSet joined = new BitSet();
@@ -45,11 +45,11 @@ public final class AnswerProgress {
     /** Returns the missing messages that can be requested again. */
     List<Integer> lost() {
         List<Integer> lost = new ArrayList<>();
-        if (end == null || !end.isRepeatable() || asked == MOST_ATTEMPTS) {
+        if (end == null || !end.isRepeatable() || asked == MAX_ATTEMPTS) {
             return lost;
         }
         int index = come.nextClearBit(0);
-        while (index < end.total() && lost.size() < MOST_AT_ONCE) {
+        while (index < end.total() && lost.size() < MAX_AT_ONCE) {
             lost.add(index);
             index = come.nextClearBit(index + 1);
         }

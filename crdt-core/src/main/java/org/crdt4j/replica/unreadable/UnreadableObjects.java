@@ -49,10 +49,10 @@ public final class UnreadableObjects {
 
     private static final WireFormat<CausalContext> CONTEXT = WireFormat.context();
 
-    private static final int MOST_REQUESTS = 16;
+    private static final int MAX_REQUESTS = 16;
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
-    private static final int MOST_LOGGED = 100;
+    private static final int MAX_LOGGED = 100;
 
     /** A message about an unreadable object. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -112,7 +112,7 @@ public final class UnreadableObjects {
 
     /* A type may only be missing until the application gets its first handle, so this is not a warning. */
     private void log(UnreadableEntry entry) {
-        if (logged.size() < MOST_LOGGED
+        if (logged.size() < MAX_LOGGED
                 && logged.add(String.valueOf(entry.reason().getMessage()))) {
             Level level = types.get(entry.type().name()) == null ? Level.INFO : Level.WARNING;
             LOGGER.log(level, "{0}: {1}", replica, entry.refusal().getMessage());
@@ -226,7 +226,7 @@ public final class UnreadableObjects {
         return all().filter(entry ->
                         entry.messages().isLong(state.settings().batchLimits().rowBytes()))
                 .map(ObjectEntry::name)
-                .limit(MOST_REQUESTS)
+                .limit(MAX_REQUESTS)
                 .toList();
     }
 

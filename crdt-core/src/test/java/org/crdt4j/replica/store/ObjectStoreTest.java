@@ -115,7 +115,7 @@ class ObjectStoreTest {
 
     @Test
     void reader_findsEveryObjectThatStays_whileTheTableIsRebuilt() {
-        int staying = 4 * NameTable.MOST_PROBES;
+        int staying = 4 * NameTable.MAX_PROBES;
         for (int number = 0; number < staying; number++) {
             put(name(number));
         }

@@ -17,9 +17,9 @@ class RecentEventsTest {
 
     private static final ReplicaId ORIGIN = ReplicaId.of(1);
 
-    private static final int MOST = 4_096;
+    private static final int MAX = 4_096;
 
-    private final RecentEvents events = new RecentEvents(MOST);
+    private final RecentEvents events = new RecentEvents(MAX);
     private final List<Message.AnyPush> added = new ArrayList<>();
 
     private void add(int length) {
@@ -48,7 +48,7 @@ class RecentEventsTest {
     @Test
     void latestEvents_areFoundInOrder_howeverManyCame() {
         Random random = new Random(1);
-        for (int i = 0; i < 3 * MOST; i++) {
+        for (int i = 0; i < 3 * MAX; i++) {
             add(random.nextInt(100));
             if (i % 97 == 0) {
                 assertKept(Math.min(1 + random.nextInt(500), added.size()));

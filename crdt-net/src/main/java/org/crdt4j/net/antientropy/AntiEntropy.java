@@ -53,10 +53,10 @@ public final class AntiEntropy {
     private static final int SOON = 32;
 
     /** The most such digests in one interval. */
-    private static final int AT_MOST = 4;
+    private static final int MAX_PER_INTERVAL = 4;
 
     /** Another peer may be asked after this part of the answer timeout without a further part of the answer. */
-    private static final int IMPATIENCE = 5;
+    private static final int STALL_TIMEOUT_DIVISOR = 5;
 
     private static final class PeerTimes {
         private final ReplicaId id;
@@ -180,7 +180,7 @@ public final class AntiEntropy {
             asked.owes = true;
         }
         asked = known.owes ? null : known;
-        askedUntil = now + pace.answer() / IMPATIENCE;
+        askedUntil = now + pace.answer() / STALL_TIMEOUT_DIVISOR;
         askedAtMostUntil = now + pace.answer();
         isAnswerComing = false;
         askPause = pace.interval();
@@ -335,7 +335,7 @@ public final class AntiEntropy {
         }
         if (known == asked) {
             isAnswerComing = true;
-            askedUntil = Math.min(now + pace.answer() / IMPATIENCE, askedAtMostUntil);
+            askedUntil = Math.min(now + pace.answer() / STALL_TIMEOUT_DIVISOR, askedAtMostUntil);
         }
     }
 
@@ -349,7 +349,7 @@ public final class AntiEntropy {
         List<ReplicaId> chosen = now < dueAt ? new ArrayList<>(1) : round(now);
         PeerTimes peer = source;
         if (peer != null && now >= sourceDueAt) {
-            quietUntil = now + jittered(pace.interval() / AT_MOST);
+            quietUntil = now + jittered(pace.interval() / MAX_PER_INTERVAL);
             if (isOccupied(peer, now)) {
                 sourceDueAt = quietUntil;
                 return chosen;
@@ -372,7 +372,7 @@ public final class AntiEntropy {
 
     /* The answer to its first digest may still be in transit. */
     private boolean isFresh(PeerTimes peer, long now) {
-        return now < peer.linkedAt + pace.interval() / AT_MOST;
+        return now < peer.linkedAt + pace.interval() / MAX_PER_INTERVAL;
     }
 
     private List<ReplicaId> round(long now) {

@@ -12,7 +12,7 @@ final class Distances {
      * The round-trip time of a throttled link, or of one that drops messages, may be measured as minutes. A delta that is missing for
      * longer than this counts as lost all the same.
      */
-    private static final long MOST_NANOS = 500_000_000;
+    private static final long MAX_NANOS = 500_000_000;
 
     private final ToLongFunction<ReplicaId> measured;
 
@@ -22,7 +22,7 @@ final class Distances {
 
     /** Returns the round-trip time to one peer, 0 if unknown. */
     long to(ReplicaId peer) {
-        return Math.min(measured.applyAsLong(peer), MOST_NANOS);
+        return Math.min(measured.applyAsLong(peer), MAX_NANOS);
     }
 
     /** Returns the median, because a link that loses packets seems much slower than it is. */

@@ -16,18 +16,18 @@ import org.crdt4j.replica.Reaction;
  * by those when they compare; whatever else a peer lacks was lost. Bounded. Not thread-safe.
  */
 public final class FreshDeltas {
-    private static final int MOST = 1024;
+    private static final int MAX_DELTAS = 1024;
 
     /** Shorter transit times are ignored when replicas compare. */
     private static final long SLOW_NANOS = 100_000_000;
 
-    private static final int MOST_VERSIONS = 32;
+    private static final int MAX_VERSIONS = 32;
     private static final long APART_NANOS = 100_000_000;
 
     /** Local deltas are kept for newly linked peers: for how long, how many, and up to which size. */
     private static final long FRESH_NANOS = 2_000_000_000;
 
-    private static final int MOST_FRESH = 32;
+    private static final int MAX_FRESH = 32;
     private static final int FRESH_BYTES = 1 << 10;
 
     private static final class Fresh {
@@ -45,7 +45,7 @@ public final class FreshDeltas {
     private final Distances distances;
     private final Collection<ReplicaId> peers;
 
-    /** The times of the latest deltas; that of delta n is at n modulo the length, which grows up to {@link #MOST}. */
+    /** The times of the latest deltas; that of delta n is at n modulo the length, which grows up to {@link #MAX_DELTAS}. */
     private long[] times = new long[16];
 
     private long deltas;
@@ -60,7 +60,7 @@ public final class FreshDeltas {
     }
 
     void add(long now) {
-        if (deltas == times.length && times.length < MOST) {
+        if (deltas == times.length && times.length < MAX_DELTAS) {
             times = Arrays.copyOf(times, 2 * times.length);
         }
         times[place(deltas++)] = now;
@@ -82,7 +82,7 @@ public final class FreshDeltas {
     /** Adds the delta of a local update. */
     void made(byte[] body, long now) {
         if (body.length <= FRESH_BYTES) {
-            if (made.size() >= MOST_FRESH) {
+            if (made.size() >= MAX_FRESH) {
                 made.remove();
             }
             made.add(new Fresh(now, body));
@@ -124,7 +124,7 @@ public final class FreshDeltas {
      */
     public boolean isUnderWay(ReplicaId peer, Reaction.Seen seen, long now) {
         if (versions.isEmpty() || now - versions.getLast().time() >= APART_NANOS) {
-            if (versions.size() >= MOST_VERSIONS) {
+            if (versions.size() >= MAX_VERSIONS) {
                 versions.remove();
             }
             versions.add(new Known(now, seen.here()));

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Missing {
     /** How long an announced delta may at least take to arrive through the tree. */
-    static final long PATIENCE_NANOS = 50_000_000;
+    static final long MIN_TIMEOUT_NANOS = 50_000_000;
 
     /** The longest wait for the answer to a request before the next announcer is asked, which may be faster. */
-    private static final long MOST_PATIENCE_NANOS = 500_000_000;
+    private static final long MAX_TIMEOUT_NANOS = 500_000_000;
 
     /**
      * How long an offered delta, which is large, may take before it is requested from another peer; a shorter time would transfer it twice.
      */
     static final long TRANSFER_NANOS = 1_000_000_000;
 
-    private static final int MOST = 1024;
+    private static final int MAX_MISSING = 1024;
     private static final int ANNOUNCERS = 8;
 
     /** Requests a delta. */
@@ -47,7 +47,7 @@ final class Missing {
     private final Map<Long, Delta> deltas = new LinkedHashMap<>();
 
     /** The peer that was asked last for each announced delta. */
-    private final Map<Long, ReplicaId> requests = new BoundedMap<>(MOST);
+    private final Map<Long, ReplicaId> requests = new BoundedMap<>(MAX_MISSING);
 
     /** Starts with no missing delta; {@code roundTrip} returns the round-trip time to a peer. */
     Missing(ToLongFunction<ReplicaId> roundTrip) {
@@ -56,7 +56,7 @@ final class Missing {
 
     /** Adds a delta that a peer has announced. It arrives through the tree if nothing is lost, which may take {@code least} or longer. */
     void announced(long id, ReplicaId announcer, long least, long now) {
-        add(id, announcer, now + Math.max(PATIENCE_NANOS, least));
+        add(id, announcer, now + Math.max(MIN_TIMEOUT_NANOS, least));
     }
 
     /** Adds a delta that a peer sends only on request. */
@@ -71,7 +71,7 @@ final class Missing {
     private @Nullable Delta add(long id, ReplicaId announcer, long dueAt) {
         Delta delta = deltas.get(id);
         if (delta == null) {
-            if (deltas.size() >= MOST) {
+            if (deltas.size() >= MAX_MISSING) {
                 return null;
             }
             delta = new Delta();
@@ -126,7 +126,7 @@ final class Missing {
             delta.dueAt = now + TRANSFER_NANOS;
         } else {
             delta.dueAt =
-                    now + Math.max(PATIENCE_NANOS, Math.min(MOST_PATIENCE_NANOS, 2 * roundTrip.applyAsLong(peer)));
+                    now + Math.max(MIN_TIMEOUT_NANOS, Math.min(MAX_TIMEOUT_NANOS, 2 * roundTrip.applyAsLong(peer)));
             requests.put(id, peer);
         }
     }

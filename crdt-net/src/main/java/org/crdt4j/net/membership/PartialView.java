@@ -19,10 +19,10 @@ import org.crdt4j.causality.ReplicaId;
  */
 public final class PartialView {
     /** A node with fewer links opens more. */
-    static final int FEWEST = 5;
+    static final int MIN = 5;
 
     /** A node with more links closes some. */
-    static final int MOST = 8;
+    static final int MAX_LINKS = 8;
 
     private final int mesh;
     private final long period;
@@ -109,7 +109,7 @@ public final class PartialView {
      * @return a few of them
      */
     public List<ReplicaId> toDial(int links, Supplier<List<ReplicaId>> others, long now) {
-        int missing = Math.max(0, FEWEST - links);
+        int missing = Math.max(0, MIN - links);
         if (now >= exchangeAt) {
             exchangeAt = now + jittered(exchange);
             missing = Math.max(missing, 1);
@@ -126,8 +126,8 @@ public final class PartialView {
      */
     public List<ReplicaId> toShed(Collection<ReplicaId> linked, Predicate<ReplicaId> isNeeded) {
         List<ReplicaId> others = linked.stream().filter(isNeeded.negate()).toList();
-        int counted = others.size() + Math.min(linked.size() - others.size(), MOST - FEWEST);
-        return choose(Math.max(0, counted - MOST + 1) / 2, others);
+        int counted = others.size() + Math.min(linked.size() - others.size(), MAX_LINKS - MIN);
+        return choose(Math.max(0, counted - MAX_LINKS + 1) / 2, others);
     }
 
     private List<ReplicaId> choose(int most, Collection<ReplicaId> from) {

@@ -25,7 +25,7 @@ public record ProbeTiming(long period, long timeout, int suspicion, long forget)
     private static final int PERIODS_OF_STANDSTILL = 2;
     private static final int PERIODS_OF_SILENCE = 6;
     private static final int PERIODS_A_REDIAL = 2;
-    private static final int MOST_PERIODS_A_REDIAL = 40;
+    private static final int MAX_PERIODS_A_REDIAL = 40;
 
     /** Checks that a member has time to answer. */
     public ProbeTiming {
@@ -70,7 +70,7 @@ public record ProbeTiming(long period, long timeout, int suspicion, long forget)
 
     /** The upper limit of that time. */
     long longestRedial() {
-        return period * MOST_PERIODS_A_REDIAL;
+        return period * MAX_PERIODS_A_REDIAL;
     }
 
     /** The pause between two answers that contain a whole table with this many members. */

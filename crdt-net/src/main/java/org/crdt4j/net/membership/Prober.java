@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Prober {
     /** The most pings for other nodes in progress; further requests are ignored. */
-    private static final int MOST_RELAYED = 256;
+    private static final int MAX_RELAYED = 256;
 
     /**
      * One in this many probes goes to the next member of the round. The others go to peers that have been silent for long, which saves
@@ -166,7 +166,7 @@ final class Prober {
     void asked(ReplicaId asker, LinkMessage.PingRequest request, long now) {
         if (!sessions.contains(request.target())) {
             world.send().accept(asker, new LinkMessage.Nack(request.token()));
-        } else if (relayed.size() < MOST_RELAYED) {
+        } else if (relayed.size() < MAX_RELAYED) {
             long token = random.nextLong();
             long timeout = Math.max(pace.relayTimeout(), patience(request.target()));
             relayed.put(token, new Relayed(asker, request.token(), now + timeout));

@@ -51,7 +51,7 @@ public final class Seeds<A> {
     private static final int AT_ONCE = 8;
 
     /** Learned addresses wait longer after a failure: at first the longest wait of other addresses, later up to this many times as long. */
-    private static final int GOSSIPED_PATIENCE = 30;
+    private static final int GOSSIPED_BACKOFF_FACTOR = 30;
 
     /** A member is reported as unreachable after this many failures in a row, and after each further such number. */
     private static final int OUT_OF_REACH = 3;
@@ -256,7 +256,7 @@ public final class Seeds<A> {
 
     /* Schedules the next lookup of a name that needs no attempt for now. */
     private void rest(Seed<A> seed, long now) {
-        long most = GOSSIPED_PATIENCE * pace.most();
+        long most = GOSSIPED_BACKOFF_FACTOR * pace.most();
         seed.failures = 0;
         seed.phase = Phase.WAITING;
         seed.dueAt = now + most / 2 + random.nextLong(most / 2 + 1);
@@ -401,7 +401,7 @@ public final class Seeds<A> {
 
     private void retry(Seed<A> seed, long now) {
         long first = seed.gossiped ? pace.most() : pace.first();
-        long most = seed.gossiped ? GOSSIPED_PATIENCE * pace.most() : pace.most();
+        long most = seed.gossiped ? GOSSIPED_BACKOFF_FACTOR * pace.most() : pace.most();
         long wait = most;
         if (seed.failures < Long.SIZE - 2 && first <= most >> seed.failures) {
             wait = first << seed.failures;

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  */
 final class Packing {
     /** The most pushes in a frame. */
-    static final int MOST_PUSHES = 256;
+    static final int MAX_PUSHES = 256;
 
     /** The most bytes of a payload. */
-    static final int MOST_BYTES = 16 << 10;
+    static final int MAX_BYTES = 16 << 10;
 
     /* The flags of a push: which fields it has. */
     static final int ORIGIN = 1;

@@ -46,7 +46,7 @@ public final class PushPacker {
             return false;
         }
         if (end + body.length + GROWTH > payload.length) {
-            payload = Arrays.copyOf(payload, Math.min(2 * (end + body.length + GROWTH), Packing.MOST_BYTES));
+            payload = Arrays.copyOf(payload, Math.min(2 * (end + body.length + GROWTH), Packing.MAX_BYTES));
         }
         int start = end++;
         int flags = putEvent();
@@ -142,7 +142,7 @@ public final class PushPacker {
      * @return true if the pushes have to be taken first
      */
     public boolean isFull() {
-        return pushes == Packing.MOST_PUSHES || end + LONGEST + GROWTH > Packing.MOST_BYTES;
+        return pushes == Packing.MAX_PUSHES || end + LONGEST + GROWTH > Packing.MAX_BYTES;
     }
 
     /**

@@ -44,15 +44,15 @@ public final class PushUnpacker {
      */
     public static List<Data> unpack(LinkMessage.Pushes packed, ReplicaId sender) throws RefusedException {
         byte[] in = packed.body();
-        if (in.length > Packing.MOST_BYTES) {
+        if (in.length > Packing.MAX_BYTES) {
             throw new RefusedException(RejectReason.OVERSIZE, "packed pushes have " + in.length + " bytes");
         }
         PushUnpacker unpacker = new PushUnpacker(in, sender);
         List<Data> pushes = new ArrayList<>();
         while (unpacker.at < in.length) {
-            if (pushes.size() == Packing.MOST_PUSHES) {
+            if (pushes.size() == Packing.MAX_PUSHES) {
                 throw new RefusedException(
-                        RejectReason.OVERSIZE, "a frame has more than " + Packing.MOST_PUSHES + " pushes");
+                        RejectReason.OVERSIZE, "a frame has more than " + Packing.MAX_PUSHES + " pushes");
             }
             pushes.add(new Data(Data.Kind.PUSH, unpacker.next()));
         }

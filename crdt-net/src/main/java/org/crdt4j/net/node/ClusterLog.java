@@ -17,7 +17,7 @@ import org.crdt4j.net.member.MemberState;
  * NodeLog}.
  */
 final class ClusterLog implements NodeListener {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int REMEMBERED = 10_000;
 
@@ -47,7 +47,7 @@ final class ClusterLog implements NodeListener {
         try {
             links++;
             // A peer that refuses this node closes each link at once, and the next one follows.
-            boolean isNews = !toldFirst || toldAlone || now.getAsLong() - aloneSince >= PATIENCE_NANOS;
+            boolean isNews = !toldFirst || toldAlone || now.getAsLong() - aloneSince >= TIMEOUT_NANOS;
             toldAlone = false;
             if (links == 1 && isNews) {
                 toldFirst = true;
@@ -73,7 +73,7 @@ final class ClusterLog implements NodeListener {
     void unreachable(Object seed, Exception e) {
         lock.lock();
         try {
-            if (links > 0 || toldAlone || now.getAsLong() - aloneSince < PATIENCE_NANOS) {
+            if (links > 0 || toldAlone || now.getAsLong() - aloneSince < TIMEOUT_NANOS) {
                 return;
             }
             toldAlone = true;

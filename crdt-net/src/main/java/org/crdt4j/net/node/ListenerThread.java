@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListenerThread implements Executor {
 
-    private static final int MOST_EVENTS = 10_000;
+    private static final int MAX_EVENTS = 10_000;
     private static final long IDLE_SECONDS = 10;
 
     private final ThreadPoolExecutor thread;
@@ -39,7 +39,7 @@ final class ListenerThread implements Executor {
 
     /** Queues the report of a node's event. Returns false, and drops the event, if too many wait or the node is closed. */
     boolean offer(Runnable event) {
-        if (thread.getQueue().size() >= MOST_EVENTS) {
+        if (thread.getQueue().size() >= MAX_EVENTS) {
             return false;
         }
         try {

@@ -23,7 +23,7 @@ import org.crdt4j.replica.Reaction;
  * opens or closes. Part of the {@link Engine}.
  */
 final class Peers {
-    private static final int MOST_PUT_OFF = 3;
+    private static final int MAX_POSTPONED = 3;
 
     private static final int REMEMBERED = 1000;
 
@@ -201,7 +201,7 @@ final class Peers {
         if (delay == 0 || (link != null && isLost(link, peer, data, seen, now))) {
             return false;
         }
-        if (reaction.lacks() && link != null && ++link.putOff > MOST_PUT_OFF) {
+        if (reaction.lacks() && link != null && ++link.putOff > MAX_POSTPONED) {
             link.putOff = 0;
             return false;
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * buffer grows with the bytes that have arrived. After a refusal it must no longer be used. Not thread-safe.
  */
 public final class Opener {
-    private static final int MOST = RecordKey.LIMIT + RecordKey.TAG;
+    private static final int MAX_RECORD_BYTES = RecordKey.LIMIT + RecordKey.TAG;
     private static final int SMALL = 4 << 10;
 
     private final RecordKey key;
@@ -45,7 +45,8 @@ public final class Opener {
         int held = end - start;
         if (end + length > buffer.length) {
             byte[] target = held + length > buffer.length
-                    ? new byte[Math.max(held + length, Math.min(2 * buffer.length, RecordKey.HEADER + MOST))]
+                    ? new byte
+                            [Math.max(held + length, Math.min(2 * buffer.length, RecordKey.HEADER + MAX_RECORD_BYTES))]
                     : buffer;
             System.arraycopy(buffer, start, target, 0, held);
             buffer = target;
@@ -68,7 +69,7 @@ public final class Opener {
             return null;
         }
         int length = ByteBuffer.wrap(buffer, start, RecordKey.HEADER).getInt();
-        if (length <= RecordKey.TAG || length > MOST) {
+        if (length <= RecordKey.TAG || length > MAX_RECORD_BYTES) {
             throw new RefusedException(RejectReason.OVERSIZE, "a sealed record declares " + length + " bytes");
         }
         if (available < RecordKey.HEADER + length) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** The handshake with a shared secret as a state machine, for either side. Uses no clock and no I/O. Not thread-safe. */
 public final class SecretHandshake {
     /** The most secrets that a side may hold. */
-    public static final int MOST_SECRETS = 8;
+    public static final int MAX_SECRETS = 8;
 
     private static final int RANDOM = 32;
     private static final int HELLO = RANDOM + Exchange.SHARE + Hkdf.HASH;
@@ -58,7 +58,7 @@ public final class SecretHandshake {
      * Starts the handshake on one side.
      *
      * @param dialed whether this side dialed
-     * @param secrets the secrets of this side, from 1 to {@value #MOST_SECRETS}
+     * @param secrets the secrets of this side, from 1 to {@value #MAX_SECRETS}
      * @param introduction the encoded identity that this side will send in its greeting
      * @param random the source of this side's contribution to the keys
      */
@@ -171,7 +171,7 @@ public final class SecretHandshake {
 
     /* Compares every tag with every secret, regardless of earlier matches, so that the time reveals nothing. */
     private byte[] confirm(byte[] proof) throws RefusedException {
-        if (proof.length == 0 || proof.length % Hkdf.HASH != 0 || proof.length > MOST_SECRETS * Hkdf.HASH) {
+        if (proof.length == 0 || proof.length % Hkdf.HASH != 0 || proof.length > MAX_SECRETS * Hkdf.HASH) {
             throw malformed(proof);
         }
         List<byte[]> expected = tags(DIALER_TAG);

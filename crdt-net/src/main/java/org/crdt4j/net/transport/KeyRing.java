@@ -52,9 +52,9 @@ public final class KeyRing {
         if (indexOf(secret) >= 0) {
             return;
         }
-        if (secrets.size() >= SecretHandshake.MOST_SECRETS) {
+        if (secrets.size() >= SecretHandshake.MAX_SECRETS) {
             throw new IllegalStateException(
-                    "a ring holds at most " + SecretHandshake.MOST_SECRETS + " secrets; remove one");
+                    "a ring holds at most " + SecretHandshake.MAX_SECRETS + " secrets; remove one");
         }
         secrets.add(secret.clone());
     }

@@ -242,11 +242,11 @@ final class DisseminationTest extends ThreePeers {
         dissemination.pruned(C, 0);
         dissemination.announced(B, List.of(ID), 0);
         dissemination.announced(C, List.of(ID), 100);
-        dissemination.tick(Missing.PATIENCE_NANOS - 1);
+        dissemination.tick(Missing.MIN_TIMEOUT_NANOS - 1);
         assertEquals(List.of(), said());
-        dissemination.tick(Missing.PATIENCE_NANOS);
+        dissemination.tick(Missing.MIN_TIMEOUT_NANOS);
         assertEquals(List.of("2 Graft[id=" + ID + "]"), said());
-        dissemination.tick(2 * Missing.PATIENCE_NANOS);
+        dissemination.tick(2 * Missing.MIN_TIMEOUT_NANOS);
         assertEquals(List.of("3 Graft[id=" + ID + "]"), said());
         assertEquals(Long.MAX_VALUE, dissemination.deadline(), "the rest is left to anti-entropy");
         assertEquals(2, dissemination.grafts());
@@ -365,7 +365,7 @@ final class DisseminationTest extends ThreePeers {
         for (long id = 0; id < 10_000; id++) {
             dissemination.announced(B, List.of(id), 0);
         }
-        dissemination.tick(Missing.PATIENCE_NANOS);
+        dissemination.tick(Missing.MIN_TIMEOUT_NANOS);
         assertEquals(1024, said().size());
     }
 

@@ -95,7 +95,7 @@ final class TreeTest extends ThreePeers {
             byte[] delta = {lost};
             now += Dissemination.HAVE_NANOS;
             dissemination.announced(A, List.of(Recent.id(delta)), now);
-            now += Missing.PATIENCE_NANOS;
+            now += Missing.MIN_TIMEOUT_NANOS;
             dissemination.tick(now);
             dissemination.received(delta, B, true, now);
             got(delta);

@@ -17,7 +17,7 @@ public final class ReplicaTarget {
     /** The limit that {@link org.crdt4j.codec.Limits} guarantees for decoding, and as much again for joining the decoded state. */
     private static final long ALLOCATED_A_BYTE = 800;
 
-    private static final int MOST_REPLIES = 100;
+    private static final int MAX_REPLIES = 100;
     private static final List<byte[]> CONVERSATION = conversation();
 
     private ReplicaTarget() {}
@@ -31,7 +31,7 @@ public final class ReplicaTarget {
             try {
                 Allocation.bounded(input, ALLOCATED_A_BYTE * Allocation.expansion(input), () -> {
                     Iterator<byte[]> replies = victim.receive(input).replies();
-                    for (int i = 0; i < MOST_REPLIES && replies.hasNext(); i++) {
+                    for (int i = 0; i < MAX_REPLIES && replies.hasNext(); i++) {
                         replies.next();
                     }
                 });

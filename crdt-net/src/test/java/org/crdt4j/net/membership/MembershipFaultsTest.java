@@ -28,7 +28,7 @@ final class MembershipFaultsTest {
     private static final int STORIES = 40;
 
     /* Some faults show only in a few schedules. */
-    private static final int MOST_STORIES = 1_000;
+    private static final int MAX_STORIES = 1_000;
 
     /** Messages that a faulty implementation does not send. */
     enum Fault {
@@ -67,14 +67,14 @@ final class MembershipFaultsTest {
     @ParameterizedTest
     @EnumSource(Fault.class)
     void fault_isCaught(Fault fault) {
-        for (int seed = 1; seed <= MOST_STORIES; seed++) {
+        for (int seed = 1; seed <= MAX_STORIES; seed++) {
             String complaint = story(seed, fault);
             if (complaint != null) {
                 System.out.println(fault + " found by seed " + seed + ": " + complaint);
                 return;
             }
         }
-        fail(fault + " is not found by " + MOST_STORIES + " stories");
+        fail(fault + " is not found by " + MAX_STORIES + " stories");
     }
 
     @Test

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A random schedule for a cluster of 3 to 7 nodes: updates and faults, then a quiet phase in which all guarantees must hold. */
 final class ClusterSchedule {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration OPERATORS_DELAY = Duration.ofMinutes(2);
-    private static final int MOST_SKEW_MILLIS = 20_000;
+    private static final int MAX_SKEW_MILLIS = 20_000;
     private static final int DAY_MILLIS = 86_400_000;
 
     /** The result of a schedule. */
@@ -161,7 +161,7 @@ final class ClusterSchedule {
                 site.cloneTo(sites.get(random.nextInt(sites.size())));
                 doubt();
             }
-            case CLOCK_JUMP -> site.setClock(random.nextLong(-MOST_SKEW_MILLIS, furthestJump()));
+            case CLOCK_JUMP -> site.setClock(random.nextLong(-MAX_SKEW_MILLIS, furthestJump()));
             case SLOW_PEER -> site.node().slow = !site.node().slow;
             case HOSTILE_FRAME -> cluster.attack(site.node(), HostileFrames.draw(random));
         }
@@ -169,7 +169,7 @@ final class ClusterSchedule {
 
     /* The first jump of a schedule may be by a day, and every other one after it. */
     private int furthestJump() {
-        return incidents.getOrDefault(Incident.CLOCK_JUMP, 0) % 2 == 1 ? DAY_MILLIS : MOST_SKEW_MILLIS;
+        return incidents.getOrDefault(Incident.CLOCK_JUMP, 0) % 2 == 1 ? DAY_MILLIS : MAX_SKEW_MILLIS;
     }
 
     private void doubt() {
@@ -184,7 +184,7 @@ final class ClusterSchedule {
         sites.forEach(SimulatedSite::repair);
         sites.forEach(site -> site.setClock(skew()));
         sites.stream().filter(site -> !site.isUp()).forEach(this::start);
-        long end = cluster.now + PATIENCE.toNanos();
+        long end = cluster.now + TIMEOUT.toNanos();
         long operatorComes = cluster.now + OPERATORS_DELAY.toNanos();
         do {
             while (cluster.now < end && !ConvergenceCheck.agree(sites)) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** How a node handles the storage of its replica: peers are notified of a failure, and the disk is not forced for each message. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class FailedStorageTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Counts how often it is forced, and fails on request. */
     private static final class TestStorage implements Storage {
@@ -98,7 +98,7 @@ final class FailedStorageTest {
                         .seeds(here.address().toString())
                         .listener(whenLeft(till, left))
                         .start()) {
-            assertTrue(there.awaitPeers(1, PATIENCE));
+            assertTrue(there.awaitPeers(1, TIMEOUT));
             disk.full = true;
             assertThrows(UncheckedIOException.class, () -> till.counter("sold").increment(1));
             assertTrue(till.stats().hasStorageFailed());
@@ -114,7 +114,7 @@ final class FailedStorageTest {
             });
             assertEquals(1, failed.get());
             assertTrue(
-                    left.await(PATIENCE.toSeconds(), TimeUnit.SECONDS),
+                    left.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS),
                     () -> there.members().toString());
         }
     }

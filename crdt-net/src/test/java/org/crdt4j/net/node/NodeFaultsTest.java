@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class NodeFaultsTest {
     private static final int STORIES = 60;
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @ParameterizedTest
     @EnumSource(NodeFault.class)
@@ -80,7 +80,7 @@ final class NodeFaultsTest {
             }
             middleman.rate = 0;
             cluster.heal();
-            cluster.runUntil(() -> complaint() == null, PATIENCE);
+            cluster.runUntil(() -> complaint() == null, TIMEOUT);
             return complaint();
         }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** Real replicas over real nodes: they agree in the end, whatever happens to the network. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReplicaGossipTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<GossipNode> nodes = new ArrayList<>();
     private final List<Replica> replicas = new ArrayList<>();
@@ -77,7 +77,7 @@ final class ReplicaGossipTest {
     }
 
     private boolean await(Predicate<Replica> condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         lock.lock();
         try {
             while (!replicas.stream().allMatch(condition)) {
@@ -222,7 +222,7 @@ final class ReplicaGossipTest {
             Replica b = replica(2, "b");
             GossipNode nodeA = start(a);
             GossipNode nodeB = start(b, nodeA);
-            assertTrue(nodeA.awaitPeers(1, PATIENCE) && nodeB.awaitPeers(1, PATIENCE));
+            assertTrue(nodeA.awaitPeers(1, TIMEOUT) && nodeB.awaitPeers(1, TIMEOUT));
             network.lose(0.3);
             for (int i = 0; i < 300; i++) {
                 a.counter("stock").increment(1);

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class RestoredBackupTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WRITES = 40;
 
     private final Transport transport = new InMemoryNetwork(new Random(1)).transport();
@@ -100,7 +100,7 @@ final class RestoredBackupTest {
     private static void assertWrites(int lives, Replica... replicas) throws InterruptedException {
         for (Replica one : replicas) {
             for (Replica other : replicas) {
-                assertTrue(one.await(other.version(), PATIENCE));
+                assertTrue(one.await(other.version(), TIMEOUT));
             }
         }
         long writes = (long) lives * WRITES;
@@ -129,7 +129,7 @@ final class RestoredBackupTest {
                 Replica back = open();
                 write(back, "life" + life);
                 try (GossipNode backNode = start(back, seed)) {
-                    assertTrue(backNode.awaitPeers(1, PATIENCE));
+                    assertTrue(backNode.awaitPeers(1, TIMEOUT));
                     assertAll(life, back, eu);
                 }
                 back.close();
@@ -164,8 +164,8 @@ final class RestoredBackupTest {
         try (GossipNode backNode = start(back)) {
             IntStream.range(0, after).forEach(round -> write(back, "restored" + round));
             try (GossipNode euNode = start(eu, backNode.address().toString())) {
-                assertTrue(euNode.awaitPeers(1, PATIENCE));
-                assertTrue(complete.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+                assertTrue(euNode.awaitPeers(1, TIMEOUT));
+                assertTrue(complete.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
                 assertWrites(1 + before + after, back, eu);
             }
         }
@@ -190,8 +190,8 @@ final class RestoredBackupTest {
         }
         try (GossipNode one = start(witnesses.get(0));
                 GossipNode other = start(witnesses.get(1), one.address().toString())) {
-            assertTrue(other.awaitPeers(1, PATIENCE));
-            assertTrue(merged.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            assertTrue(other.awaitPeers(1, TIMEOUT));
+            assertTrue(merged.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
         }
         witnesses.forEach(witness ->
                 assertEquals(Set.of("first", "second"), witness.set("orders").snapshot()));

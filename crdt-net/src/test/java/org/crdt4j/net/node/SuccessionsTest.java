@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class SuccessionsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int RESTARTS = 12;
 
     private final Transport transport = new InMemoryNetwork(new Random(1)).transport();
@@ -34,7 +34,7 @@ final class SuccessionsTest {
     /* The identity is available, so it is handed over eventually, unless that has happened already. */
     private static void awaitIdentity(GossipNode node, ReplicaId left) throws InterruptedException {
         do {
-            assertTrue(node.awaitCatchUp(PATIENCE));
+            assertTrue(node.awaitCatchUp(TIMEOUT));
         } while (!node.replica().id().equals(left));
     }
 
@@ -46,23 +46,23 @@ final class SuccessionsTest {
             GossipNode second = start("second", seed);
             GossipNode third = start("third", seed);
             for (GossipNode node : new GossipNode[] {second, third}) {
-                assertTrue(node.awaitCatchUp(PATIENCE));
+                assertTrue(node.awaitCatchUp(TIMEOUT));
                 node.replica().counter("sold").increment();
             }
             for (int restart = 0; restart < RESTARTS; restart++) {
-                assertTrue(third.awaitPeers(2, PATIENCE));
-                assertTrue(third.replica().await(second.replica().version(), PATIENCE));
+                assertTrue(third.awaitPeers(2, TIMEOUT));
+                assertTrue(third.replica().await(second.replica().version(), TIMEOUT));
                 ReplicaId left = second.replica().id();
                 second.leave();
-                assertTrue(first.replica().await(second.replica().version(), PATIENCE));
-                assertTrue(third.replica().await(second.replica().version(), PATIENCE));
+                assertTrue(first.replica().await(second.replica().version(), TIMEOUT));
+                assertTrue(third.replica().await(second.replica().version(), TIMEOUT));
                 second.replica().close();
                 second = third;
                 third = start("pod", seed);
                 awaitIdentity(third, left);
                 third.replica().counter("sold").increment();
             }
-            assertTrue(first.replica().await(third.replica().version(), PATIENCE));
+            assertTrue(first.replica().await(third.replica().version(), TIMEOUT));
             assertEquals(RESTARTS + 3, first.replica().counter("sold").value());
             assertEquals(
                     3,

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class NewClassTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Codec OLD = Codec.builder().build();
     private static final Codec NEW =
             Codec.builder().register(Delivery.class, 100).build();
@@ -135,7 +135,7 @@ final class NewClassTest {
         });
         for (Running from : nodes.values()) {
             for (Running to : nodes.values()) {
-                assertTrue(to.replica().await(from.replica().version(), PATIENCE));
+                assertTrue(to.replica().await(from.replica().version(), TIMEOUT));
             }
         }
         nodes.forEach((name, running) ->

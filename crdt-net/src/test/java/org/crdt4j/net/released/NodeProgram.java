@@ -15,7 +15,7 @@ import org.crdt4j.replica.Replica;
 
 /** Uses only the released API, so it runs with the classes of any version. */
 public final class NodeProgram implements AnyNode {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final AtomicInteger refusals = new AtomicInteger();
     private Replica replica = Replica.builder("closed").open();
@@ -61,7 +61,7 @@ public final class NodeProgram implements AnyNode {
 
     @Override
     public boolean await(String version) throws InterruptedException {
-        return replica.await(VersionVector.parse(version), PATIENCE);
+        return replica.await(VersionVector.parse(version), TIMEOUT);
     }
 
     @Override

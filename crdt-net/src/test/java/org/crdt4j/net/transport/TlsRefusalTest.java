@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** The messages of both ends when TLS fails: an operator finds the reason in either log. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class TlsRefusalTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private AuthenticationException near;
     private AuthenticationException far;
@@ -26,7 +26,7 @@ final class TlsRefusalTest {
     /** Runs a handshake that fails; closes the connection when both ends have noticed. */
     private void fail(Transport dialing, Transport accepting) throws Exception {
         try (Transport.Endpoint door = accepting.bind(PeerAddress.parse("127.0.0.1:0"));
-                Transport.Connection dialer = dialing.connect(door.address(), PATIENCE);
+                Transport.Connection dialer = dialing.connect(door.address(), TIMEOUT);
                 Transport.Connection acceptor = door.accept()) {
             CompletableFuture<Credentials> accepted = new CompletableFuture<>();
             Thread thread = new Thread(() -> {

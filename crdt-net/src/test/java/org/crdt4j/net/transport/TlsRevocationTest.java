@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /** A certificate that the trust manager no longer accepts is refused on the next connection, even if the previous one succeeded. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class TlsRevocationTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Set<X509Certificate> revoked = ConcurrentHashMap.newKeySet();
     private Authority.Holder dialer;
@@ -125,7 +125,7 @@ final class TlsRevocationTest {
         CompletableFuture<Void> served = serve();
         IOException failure = null;
         try (Transport.Connection near =
-                new TlsTransport(dialing, System::currentTimeMillis).connect(door.address(), PATIENCE)) {
+                new TlsTransport(dialing, System::currentTimeMillis).connect(door.address(), TIMEOUT)) {
             near.authenticate(new byte[0]);
             assertEquals(1, near.read(new byte[1]));
         } catch (AuthenticationException e) {

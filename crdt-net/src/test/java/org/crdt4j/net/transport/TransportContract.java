@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** The guarantees on which a node relies, for every transport. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class TransportContract {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -161,7 +161,7 @@ abstract class TransportContract {
         PeerAddress address = door.address();
         door.close();
         door.close();
-        assertThrows(IOException.class, () -> transport.connect(address, PATIENCE));
+        assertThrows(IOException.class, () -> transport.connect(address, TIMEOUT));
     }
 
     @Test
@@ -188,7 +188,7 @@ abstract class TransportContract {
 
     private Pair pair() throws Exception {
         Future<Transport.Connection> accepted = run(door::accept);
-        Transport.Connection near = keep(transport.connect(door.address(), PATIENCE));
+        Transport.Connection near = keep(transport.connect(door.address(), TIMEOUT));
         Transport.Connection far = keep(accepted.get());
         Future<Credentials> known = run(() -> far.authenticate(new byte[] {2}));
         near.authenticate(new byte[] {1});

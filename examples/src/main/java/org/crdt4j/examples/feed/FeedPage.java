@@ -14,7 +14,7 @@ import org.crdt4j.examples.page.Page;
 /** Renders the report of a run as a page. */
 final class FeedPage {
 
-    private static final int MOST_LINES = 4;
+    private static final int MAX_LINES = 4;
 
     private FeedPage() {}
 
@@ -59,7 +59,7 @@ final class FeedPage {
 
     private static List<String> groups(FeedStory story) {
         List<String> all = story.shown().names();
-        if (all.size() <= MOST_LINES) {
+        if (all.size() <= MAX_LINES) {
             return all;
         }
         int last = all.size() - 1;

@@ -27,8 +27,8 @@ final class PostFile {
     static final String[] COLUMNS = {"group", "post", "author", "epoch_s", "refs"};
 
     private static final long LATEST = 253_402_300_799L; // the end of the year 9999
-    private static final int MOST_GROUPS = 64;
-    private static final int MOST_A_SECOND = 1_000;
+    private static final int MAX_GROUPS = 64;
+    private static final int MAX_PER_SECOND = 1_000;
     private static final long ARRIVAL_EVERY = 60_000;
     private static final String BAR = "|";
 
@@ -87,8 +87,8 @@ final class PostFile {
                     "group is not a name of letters, digits, spaces, dots and dashes: " + CsvInput.Row.shown(group));
         }
         int number = groups.computeIfAbsent(group, key -> groups.size());
-        if (groups.size() > MOST_GROUPS) {
-            throw row.complaint("is the " + groups.size() + "th group; the limit is " + MOST_GROUPS);
+        if (groups.size() > MAX_GROUPS) {
+            throw row.complaint("is the " + groups.size() + "th group; the limit is " + MAX_GROUPS);
         }
         var post = new Post(row.word("post"), row.number("epoch_s", 0, LATEST), row.word("author"));
         if (post.id().contains(BAR)) {
@@ -144,7 +144,7 @@ final class PostFile {
             Known next = queue.remove();
             within = next.post().epochSecond() == second ? within + 1 : 0;
             second = next.post().epochSecond();
-            if (within == MOST_A_SECOND) {
+            if (within == MAX_PER_SECOND) {
                 throw next.row().complaint("is the " + (within + 1) + "th post of one second; the limit is " + within);
             }
             times.put(next.post().id(), second * 1_000 + within);

@@ -19,7 +19,7 @@ import org.crdt4j.testkit.proxy.FrameFaults;
 /** The sites of a run. All sites work at the same time; a request waits for all answers. Not thread-safe. */
 public final class Fleet implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final long POLL_MILLIS = 5;
     private static final int SEEDS = 3;
 
@@ -254,9 +254,9 @@ public final class Fleet implements AutoCloseable {
             if (isSo.test(labelsByAnswer.keySet())) {
                 return Duration.ofNanos(System.nanoTime() - start);
             }
-            if (System.nanoTime() - start > PATIENCE.toNanos()) {
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
                 throw new IOException(
-                        "the sites did not " + what + " within " + PATIENCE.toSeconds() + " s: " + labelsByAnswer);
+                        "the sites did not " + what + " within " + TIMEOUT.toSeconds() + " s: " + labelsByAnswer);
             }
             pauseUntil(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }

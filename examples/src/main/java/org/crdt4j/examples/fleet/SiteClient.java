@@ -14,7 +14,7 @@ import org.crdt4j.examples.process.LineChannel;
 final class SiteClient implements AutoCloseable {
 
     /* Sites answer within milliseconds; after minutes, a site hangs. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final String label;
     private final LineChannel channel;
@@ -39,7 +39,7 @@ final class SiteClient implements AutoCloseable {
     /** Returns the fields of the answer to the oldest open request. */
     List<String> answer() throws IOException {
         while (true) {
-            List<String> words = List.of(channel.receive(PATIENCE).split("\t", -1));
+            List<String> words = List.of(channel.receive(TIMEOUT).split("\t", -1));
             List<String> fields = words.subList(1, words.size());
             if (words.get(0).equals(SiteServer.DONE)) {
                 return fields;

@@ -16,7 +16,7 @@ final class SampleCluster implements AutoCloseable {
     private static final List<String> NAMES = List.of("eu", "us", "asia");
     private static final List<String> ARTICLES = List.of("lamp", "mug", "chair", "clock", "scarf");
     private static final List<String> PLACES = List.of("harbour", "airport", "station", "market", "depot");
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS = 400;
     private static final int DRIVERS = 8;
     private static final int SEED = 7;
@@ -31,7 +31,7 @@ final class SampleCluster implements AutoCloseable {
     static SampleCluster start() {
         SampleCluster cluster = new SampleCluster();
         NAMES.forEach(cluster::add);
-        cluster.node().awaitPeers(NAMES.size() - 1, PATIENCE);
+        cluster.node().awaitPeers(NAMES.size() - 1, TIMEOUT);
         cluster.replicas
                 .get(0)
                 .update(tx -> ARTICLES.forEach(

@@ -22,7 +22,7 @@ final class MaelstromConnection implements Transport.Connection {
     private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int PIECE = 32 << 10;
-    private static final long MOST_WAITING = 64 << 20;
+    private static final long MAX_WAITING = 64 << 20;
 
     private final MaelstromTransport transport;
     private final String name;
@@ -88,7 +88,7 @@ final class MaelstromConnection implements Transport.Connection {
         change(() -> {
             if (number >= nextToRead && waiting.putIfAbsent(number, bytes) == null) {
                 waitingBytes += bytes.length;
-                isBroken |= waitingBytes > MOST_WAITING;
+                isBroken |= waitingBytes > MAX_WAITING;
             }
         });
     }

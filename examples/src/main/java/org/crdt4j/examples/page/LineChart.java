@@ -36,7 +36,7 @@ public record LineChart(
     private static final int TOP = 14;
     private static final int BOTTOM = 40;
     private static final int TIMES = 4;
-    private static final int MOST_STEPS = 7;
+    private static final int MAX_STEPS = 7;
     private static final double LAYER = 1.8;
 
     /**
@@ -146,11 +146,11 @@ public record LineChart(
         private static long step(long range) {
             long step = 1;
             for (int[] factors = {2, 5, 10}; ; step *= 10) {
-                if (range <= step * MOST_STEPS) {
+                if (range <= step * MAX_STEPS) {
                     return step;
                 }
                 for (int factor : factors) {
-                    if (range <= step * factor * MOST_STEPS) {
+                    if (range <= step * factor * MAX_STEPS) {
                         return step * factor;
                     }
                 }

@@ -24,8 +24,8 @@ final class PaymentFile {
     static final String[] COLUMNS = {"case", "event", "epoch_ms", "action", "role", "amount_cents"};
 
     private static final long LATEST = 253_402_300_799_999L; // the end of the year 9999
-    private static final long MOST_EVENTS = 1_000_000;
-    private static final long MOST_CENTS = 1_000_000_000_000L;
+    private static final long MAX_EVENTS = 1_000_000;
+    private static final long MAX_CENTS = 1_000_000_000_000L;
 
     private PaymentFile() {}
 
@@ -80,11 +80,11 @@ final class PaymentFile {
         }
         return List.of(
                 row.word("case"),
-                Long.toString(row.number("event", 1, MOST_EVENTS)),
+                Long.toString(row.number("event", 1, MAX_EVENTS)),
                 Long.toString(row.number("epoch_ms", 0, LATEST)),
                 action,
                 role,
-                Long.toString(row.number("amount_cents", 0, MOST_CENTS)));
+                Long.toString(row.number("amount_cents", 0, MAX_CENTS)));
     }
 
     private static void check(CsvInput.Row row, boolean holds, String complaint) throws InputException {

@@ -21,7 +21,7 @@ final class PaymentGenerator {
     private static final long BEGIN = 1_767_225_600_000L; // 1 January 2026, 0:00 UTC
     private static final long DAY = 86_400_000;
     private static final long MINUTE = 60_000;
-    private static final int MOST_ROUNDS = 4;
+    private static final int MAX_ROUNDS = 4;
     private static final double REJECTED = 1.0 / 6;
     private static final double AGAIN = 0.75;
     private static final double SILENT = 0.05;
@@ -90,7 +90,7 @@ final class PaymentGenerator {
 
     private void addCase(String name) {
         var paymentCase = new Case(name);
-        for (int round = 1; round <= MOST_ROUNDS; round++) {
+        for (int round = 1; round <= MAX_ROUNDS; round++) {
             paymentCase.happens("submit", Payments.CASHIER);
             boolean isRejected = addRound(paymentCase);
             if (!isRejected) {

@@ -33,7 +33,7 @@ public final class PaymentsCommand {
     private static final String DEMO_SEED = "42";
     private static final int SLICES = 60;
     private static final int CASES = 2_000;
-    private static final int MOST_CASES = 99_999;
+    private static final int MAX_CASES = 99_999;
 
     private PaymentsCommand() {}
 
@@ -83,8 +83,8 @@ public final class PaymentsCommand {
         }
         Path input = directory.resolve("payments.csv");
         long cases = option(options, "--cases", Integer.toString(CASES));
-        if (cases < 1 || cases > MOST_CASES) {
-            throw new UsageException("--cases must be from 1 to " + MOST_CASES);
+        if (cases < 1 || cases > MAX_CASES) {
+            throw new UsageException("--cases must be from 1 to " + MAX_CASES);
         }
         PaymentGenerator.write(input, option(options, "--generate", ""), (int) cases);
         return input;

@@ -14,7 +14,7 @@ final class PaymentsStory implements Story {
     static final List<String> STATUSES = List.of("pending", "rejected", "paid");
 
     /* More than the number of events of one case that can wait for each other. */
-    private static final int MOST_TURNS = 10_000;
+    private static final int MAX_TURNS = 10_000;
 
     private final RunHistory standing = new RunHistory();
     private int redeliveries;
@@ -31,7 +31,7 @@ final class PaymentsStory implements Story {
     @Override
     public void close(Fleet fleet) throws IOException {
         String before = "";
-        for (int turn = 0; turn < MOST_TURNS; turn++) {
+        for (int turn = 0; turn < MAX_TURNS; turn++) {
             fleet.converge();
             fleet.askAll("act", List.of());
             fleet.converge();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChildProcess implements LineChannel {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final Path log;
@@ -133,7 +133,7 @@ public final class ChildProcess implements LineChannel {
             process.destroy();
         }
         try {
-            if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

@@ -18,7 +18,7 @@ import org.crdt4j.examples.page.PlaceMap;
 final class RideStory implements Story {
 
     /* The median of fewer vehicles is meaningless. At night there are few, and a slice is half an hour. */
-    private static final int FEWEST = 10;
+    private static final int MIN = 10;
 
     private final RunHistory shown = new RunHistory();
     private final RunHistory ages = new RunHistory();
@@ -35,7 +35,7 @@ final class RideStory implements Story {
         fleet.askAll("clock", List.of(Long.toString(time)));
         fleet.askAll("shown", List.of()).forEach((centre, fields) -> {
             shown.note(centre, delivered, fields.get(0));
-            if (Integer.parseInt(fields.get(0)) >= FEWEST) {
+            if (Integer.parseInt(fields.get(0)) >= MIN) {
                 ages.note(centre, delivered, fields.get(1));
                 medians.add(Long.valueOf(fields.get(1)));
             }

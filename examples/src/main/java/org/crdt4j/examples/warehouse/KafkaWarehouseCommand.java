@@ -36,7 +36,7 @@ public final class KafkaWarehouseCommand {
             "demo kafka [--out DIR] [--bootstrap HOST:PORT], or demo kafka --measure speed|size";
 
     private static final Pattern ADDRESSES = Pattern.compile("\\S+:[0-9]{1,5}");
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private KafkaWarehouseCommand() {}
 
@@ -94,7 +94,7 @@ public final class KafkaWarehouseCommand {
         Admin admin = null;
         try {
             admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
-            admin.describeCluster(new DescribeClusterOptions().timeoutMs(PATIENCE_MILLIS))
+            admin.describeCluster(new DescribeClusterOptions().timeoutMs(TIMEOUT_MILLIS))
                     .nodes()
                     .get();
         } catch (ExecutionException | KafkaException failure) {

@@ -21,7 +21,7 @@ public final class MovementFile {
 
     private static final String[] COLUMNS = {"sku", "region", "stock_delta", "ts"};
     private static final Pattern SLASHES = Pattern.compile("^([0-9]{4})/([0-9]{2})/([0-9]{2})");
-    private static final long MOST_UNITS = 1_000_000_000_000L;
+    private static final long MAX_UNITS = 1_000_000_000_000L;
 
     private MovementFile() {}
 
@@ -53,10 +53,7 @@ public final class MovementFile {
         List<Movement> movements = new ArrayList<>(rows.size());
         for (CsvInput.Row row : rows) {
             movements.add(new Movement(
-                    row.word("sku"),
-                    row.word("region"),
-                    row.number("stock_delta", -MOST_UNITS, MOST_UNITS),
-                    time(row)));
+                    row.word("sku"), row.word("region"), row.number("stock_delta", -MAX_UNITS, MAX_UNITS), time(row)));
         }
         movements.sort(Comparator.comparing(Movement::at));
         return movements;

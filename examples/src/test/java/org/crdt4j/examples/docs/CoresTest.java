@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The files recommended for copying in examples/README.md are short enough. */
 final class CoresTest {
 
-    private static final int MOST_LINES = 150;
+    private static final int MAX_LINES = 150;
 
     @Test
     void filesToCopy_haveFewerThan150Lines() throws IOException {
@@ -28,7 +28,7 @@ final class CoresTest {
         assertTrue(cores.size() >= 4, () -> "found only " + cores);
         for (String core : cores) {
             int lines = Files.readAllLines(examples.resolve(core)).size();
-            assertTrue(lines < MOST_LINES, () -> core + " has " + lines + " lines");
+            assertTrue(lines < MAX_LINES, () -> core + " has " + lines + " lines");
         }
         assertEquals(
                 5, page.links().stream().filter(link -> link.startsWith("#")).count(), "one line a system");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class MaelstromTest {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final long PATIENCE = Duration.ofMinutes(2).toNanos();
+    private static final long TIMEOUT = Duration.ofMinutes(2).toNanos();
     private static final String CLIENT = "c1";
 
     private final Map<String, MaelstromNode> nodes = new HashMap<>();
@@ -77,7 +77,7 @@ class MaelstromTest {
 
     /** Carries messages until a condition holds. */
     private void carryUntil(BooleanSupplier holds) throws Exception {
-        long deadline = System.nanoTime() + PATIENCE;
+        long deadline = System.nanoTime() + TIMEOUT;
         while (!holds.getAsBoolean()) {
             assertTrue(System.nanoTime() < deadline, "it never held; " + answers.size() + " answers");
             String line;

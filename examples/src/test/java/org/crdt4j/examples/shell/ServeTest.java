@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there a process is ended without being asked")
 final class ServeTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     @Test
     void node_runsUntilItIsToldToEnd_andLeaves() throws Exception {
@@ -73,10 +73,10 @@ final class ServeTest {
                 while (!line.contains("listens on") && !line.contains("http://")) {
                     line = output.readLine();
                 }
-                assertTrue(node.awaitPeers(1, PATIENCE));
+                assertTrue(node.awaitPeers(1, TIMEOUT));
                 process.destroy();
-                assertEquals(MemberState.LEFT, end.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-                assertTrue(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+                assertEquals(MemberState.LEFT, end.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+                assertTrue(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
             } finally {
                 process.destroyForcibly();
             }

@@ -11,7 +11,7 @@ import java.util.Map;
 final class Effort {
 
     /* about 0.2 seconds; 10,000 clients that insert at one position take as many */
-    private static final long MOST_STEPS = 50_000_000;
+    private static final long MAX_STEPS = 50_000_000;
 
     /* not worth counting the items of the document */
     private static final int FEW_ITEMS = 16;
@@ -34,9 +34,9 @@ final class Effort {
             placed += client.size();
             arriving += wakes ? client.stillWaiting().size() : 0;
         }
-        if (arriving * (placed + arriving) > MOST_STEPS) {
+        if (arriving * (placed + arriving) > MAX_STEPS) {
             YDocument copy = new YDocument();
-            copy.store.placing.mostSteps = MOST_STEPS;
+            copy.store.placing.mostSteps = MAX_STEPS;
             byte[] state = document.encode();
             copy.take(copy.read(state, Encoded.VERSION), state.length);
             copy.take(copy.read(update, Encoded.VERSION), update.length);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** All items of a document, by client and by shared type. */
 final class Store {
 
-    private static final long MOST_CLIENTS = 1L << 53;
+    private static final long MAX_CLIENTS = 1L << 53;
 
     final YDocument document;
     final Map<Long, ClientItems> clients = new HashMap<>();
@@ -36,9 +36,9 @@ final class Store {
     ClientItems self() {
         ClientItems present = self;
         if (present == null) {
-            long id = random.nextLong(MOST_CLIENTS);
+            long id = random.nextLong(MAX_CLIENTS);
             while (clients.containsKey(id)) {
-                id = random.nextLong(MOST_CLIENTS);
+                id = random.nextLong(MAX_CLIENTS);
             }
             present = writeAs(id);
         }

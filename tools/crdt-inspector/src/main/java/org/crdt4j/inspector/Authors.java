@@ -11,7 +11,7 @@ import org.crdt4j.replica.ObjectChange;
 /** Determines the replicas that have made a reported change, by name. Called by one thread at a time, in the order of the changes. */
 final class Authors {
 
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     private final GossipNode node;
     private VersionVector seen;
@@ -33,7 +33,7 @@ final class Authors {
                 .filter(origin -> after.get(origin) > before.get(origin))
                 .filter(origin -> !origin.equals(node.replica().id()))
                 .toList();
-        if (origins.size() > MOST_NAMES) {
+        if (origins.size() > MAX_NAMES) {
             return origins.size() + " peers";
         }
         List<MemberStatus> members = node.members();

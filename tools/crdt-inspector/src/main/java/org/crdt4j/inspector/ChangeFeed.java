@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeFeed implements AutoCloseable {
 
-    static final int MOST_VISITORS = 12;
+    static final int MAX_VISITORS = 12;
     static final String TYPE = "text/event-stream";
 
-    private static final int MOST_WAITING = 500;
-    private static final int MOST_CHARACTERS = 200;
+    private static final int MAX_WAITING = 500;
+    private static final int MAX_CHARACTERS = 200;
     private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Replica replica;
@@ -40,7 +40,7 @@ final class ChangeFeed implements AutoCloseable {
     private volatile boolean closed;
 
     private static final class Visitor {
-        final BlockingQueue<JsonNode> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+        final BlockingQueue<JsonNode> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
         final AtomicLong missed = new AtomicLong();
     }
 
@@ -51,7 +51,7 @@ final class ChangeFeed implements AutoCloseable {
 
     /** Returns whether no more visitors are accepted. */
     boolean isFull() {
-        return closed || visitors.size() >= MOST_VISITORS;
+        return closed || visitors.size() >= MAX_VISITORS;
     }
 
     /** Streams events until the visitor disconnects. */
@@ -74,7 +74,7 @@ final class ChangeFeed implements AutoCloseable {
     }
 
     private synchronized boolean enter(Visitor visitor) {
-        if (closed || visitors.size() >= MOST_VISITORS) {
+        if (closed || visitors.size() >= MAX_VISITORS) {
             return false;
         }
         visitors.add(visitor);
@@ -104,7 +104,7 @@ final class ChangeFeed implements AutoCloseable {
         JsonNode event = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", change.name())
-                .put("change", text.length() <= MOST_CHARACTERS ? text : text.substring(0, MOST_CHARACTERS) + "...")
+                .put("change", text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...")
                 .put("local", change.local())
                 .put("from", authors.of(change));
         for (Visitor visitor : visitors) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Inspector implements AutoCloseable {
 
     /* One thread for each visitor that receives live changes, and several for other requests. */
-    private static final int THREADS = ChangeFeed.MOST_VISITORS + 4;
+    private static final int THREADS = ChangeFeed.MAX_VISITORS + 4;
 
     private final GossipNode node;
     private @Nullable HttpServer server;

@@ -24,7 +24,7 @@ final class Pages {
 
     static final ObjectMapper JSON = new JsonMapper();
 
-    private static final int MOST_REQUEST_BYTES = 64 << 10;
+    private static final int MAX_REQUEST_BYTES = 64 << 10;
     private static final String HTML = "text/html; charset=utf-8";
     private static final Map<String, String> FILES = Map.of(
             "/", HTML, "/inspector.css", "text/css; charset=utf-8", "/inspector.js", "text/javascript; charset=utf-8");
@@ -105,7 +105,7 @@ final class Pages {
             case "/api/events" -> {
                 if (feed.isFull()) {
                     exchange.getResponseHeaders().set("Retry-After", "5");
-                    complain(exchange, 503, "all " + ChangeFeed.MOST_VISITORS + " live connections are in use");
+                    complain(exchange, 503, "all " + ChangeFeed.MAX_VISITORS + " live connections are in use");
                 } else if (method.equals("HEAD")) {
                     send(exchange, 200, ChangeFeed.TYPE, new byte[0]);
                 } else {
@@ -158,9 +158,9 @@ final class Pages {
     }
 
     private static JsonNode body(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_REQUEST_BYTES + 1);
-        if (body.length > MOST_REQUEST_BYTES) {
-            throw new IllegalArgumentException("more than " + MOST_REQUEST_BYTES + " bytes");
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES + 1);
+        if (body.length > MAX_REQUEST_BYTES) {
+            throw new IllegalArgumentException("more than " + MAX_REQUEST_BYTES + " bytes");
         }
         return JSON.readTree(body);
     }

@@ -21,8 +21,8 @@ final class Playground {
     /** The clock advances by this time with each step. */
     static final long STEP_MILLIS = 1_000;
 
-    private static final int MOST_STEPS = 200;
-    private static final int MOST_CHARACTERS = 100;
+    private static final int MAX_STEPS = 200;
+    private static final int MAX_CHARACTERS = 100;
 
     private final Toy toy;
     private final Replica a;
@@ -78,8 +78,8 @@ final class Playground {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no type " + id));
         JsonNode steps = script.path("steps");
-        if (!steps.isArray() || steps.size() > MOST_STEPS) {
-            throw new IllegalArgumentException("steps must be a list of at most " + MOST_STEPS);
+        if (!steps.isArray() || steps.size() > MAX_STEPS) {
+            throw new IllegalArgumentException("steps must be a list of at most " + MAX_STEPS);
         }
         ObjectNode answer = JsonNodeFactory.instance.objectNode().put("type", id);
         Playground playground = new Playground(toy, answer.putArray("steps"));
@@ -90,8 +90,8 @@ final class Playground {
     }
 
     private void step(String step) {
-        if (step.length() > MOST_CHARACTERS) {
-            throw new IllegalArgumentException("a step has more than " + MOST_CHARACTERS + " characters");
+        if (step.length() > MAX_CHARACTERS) {
+            throw new IllegalArgumentException("a step has more than " + MAX_CHARACTERS + " characters");
         }
         millis += STEP_MILLIS;
         String[] words = step.split(" ", 3);

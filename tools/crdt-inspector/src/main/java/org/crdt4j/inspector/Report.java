@@ -21,7 +21,7 @@ import org.crdt4j.replica.ReplicaStats;
 final class Report {
 
     /* The longest list; the page requests further objects, or a longer prefix. */
-    static final int MOST_OBJECTS = 100;
+    static final int MAX_OBJECTS = 100;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -122,7 +122,7 @@ final class Report {
         boolean more = false;
         for (String name : names) {
             boolean matches = name.startsWith(prefix);
-            more = matches && objects.size() == MOST_OBJECTS;
+            more = matches && objects.size() == MAX_OBJECTS;
             if (!matches || more) {
                 break;
             }

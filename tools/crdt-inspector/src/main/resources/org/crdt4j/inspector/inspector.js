@@ -208,7 +208,7 @@ byId("more").addEventListener("click", () => look(true));
 
 // --- live changes
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 let paused = false;
 
 function tell(cells) {
@@ -218,7 +218,7 @@ function tell(cells) {
   tr.className = "fresh";
   label(feed, [tr]);
   feed.prepend(tr);
-  while (feed.rows.length > MOST_ROWS) feed.deleteRow(-1);
+  while (feed.rows.length > MAX_ROWS) feed.deleteRow(-1);
 }
 
 byId("pause").addEventListener("click", () => {

@@ -121,7 +121,7 @@ class InspectorTest {
         }
         eu.set("tags").add("<script>alert(1)</script>");
         JsonNode first = json("api/objects?prefix=cart%2F");
-        assertEquals(Report.MOST_OBJECTS, first.get("objects").size());
+        assertEquals(Report.MAX_OBJECTS, first.get("objects").size());
         assertTrue(first.get("more").asBoolean());
         String last = first.get("objects").get(99).get("name").asText();
         JsonNode second = json("api/objects?prefix=cart%2F&after=" + last.replace("/", "%2F"));
@@ -177,7 +177,7 @@ class InspectorTest {
     @Test
     void tooManyVisitors_areSentAwayAndOthersServed() throws Exception {
         List<InputStream> visitors = new ArrayList<>();
-        for (int i = 0; i < ChangeFeed.MOST_VISITORS; i++) {
+        for (int i = 0; i < ChangeFeed.MAX_VISITORS; i++) {
             HttpResponse<InputStream> visitor = client.send(
                     HttpRequest.newBuilder(URI.create(inspector.url() + "api/events"))
                             .build(),
@@ -187,7 +187,7 @@ class InspectorTest {
         }
         HttpResponse<String> refused = get("api/events");
         assertEquals(503, refused.statusCode());
-        assertTrue(refused.body().contains("all " + ChangeFeed.MOST_VISITORS + " live connections"), refused.body());
+        assertTrue(refused.body().contains("all " + ChangeFeed.MAX_VISITORS + " live connections"), refused.body());
         assertEquals(200, get("api/status").statusCode());
         for (InputStream visitor : visitors) {
             visitor.close();

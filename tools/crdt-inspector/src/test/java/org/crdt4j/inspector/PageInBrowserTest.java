@@ -227,7 +227,7 @@ class PageInBrowserTest {
     @Test
     void pagesOfABrowser_shareOnePlace_andSayIfThereIsNone() throws Exception {
         List<InputStream> others = new ArrayList<>();
-        for (int place = 1; place < ChangeFeed.MOST_VISITORS; place++) {
+        for (int place = 1; place < ChangeFeed.MAX_VISITORS; place++) {
             others.add(visit());
         }
         page.open(inspector.url());

@@ -48,7 +48,7 @@ public final class OperationLaws<
         T extends Crdt<D, C>, D extends Delta<D>, C, A, X extends OpCrdt<O, S, ?>, O, S extends Delta<S>> {
 
     static final String NAME = "OperationLaws";
-    private static final int FEWEST_STEPS = 10;
+    private static final int MIN_STEPS = 10;
 
     final Subject<T, D, C, A> subject;
     final OpType<X, O, S> flavour;
@@ -161,7 +161,7 @@ public final class OperationLaws<
     public void check(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Long> steps = new ArrayList<>();
-        for (int left = FEWEST_STEPS + random.nextInt(FEWEST_STEPS * 5); left > 0; left--) {
+        for (int left = MIN_STEPS + random.nextInt(MIN_STEPS * 5); left > 0; left--) {
             steps.add(random.nextLong());
         }
         if (violation(seed, steps, new ArrayList<>()) != null) {

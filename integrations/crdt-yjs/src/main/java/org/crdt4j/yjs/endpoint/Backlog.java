@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Backlog {
 
     /* Browsers also remove a user after 30 seconds without a message. */
-    private static final int MOST_WITH_DEPARTURES = 1_000;
+    private static final int MAX_WITH_DEPARTURES = 1_000;
 
     /** The first missing clock of each client; null if no change is missing. */
     @Nullable
@@ -28,7 +28,7 @@ final class Backlog {
 
     void addPresence(Map<Long, ClientState> states) {
         states.forEach((client, state) -> {
-            if (state.isGone() && presence.size() >= MOST_WITH_DEPARTURES) {
+            if (state.isGone() && presence.size() >= MAX_WITH_DEPARTURES) {
                 presence.remove(client);
             } else {
                 presence.put(client, state);

@@ -9,7 +9,7 @@ import org.crdt4j.yjs.wire.ByteInput;
 final class Growth {
 
     /* Each client stays in the state vector, which every browser receives when it connects. */
-    private static final int MOST_WRITERS = 1_000;
+    private static final int MAX_WRITERS = 1_000;
 
     /* Measuring encodes the document, so it is repeated only when the limit may be exceeded by this fraction. */
     private static final int TOLERANCE = 16;
@@ -28,8 +28,8 @@ final class Growth {
     /** Refuses an update that adds to a full document. One that only deletes is always accepted, so that users can make room. */
     void check(byte[] update) {
         int writers = new ByteInput(update).size();
-        if (writers > MOST_WRITERS) {
-            throw new LimitExceededException("an update has edits of more than " + MOST_WRITERS + " clients");
+        if (writers > MAX_WRITERS) {
+            throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
         if (take(update.length) || writers == 0) {
             return;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The users who have a document open, at this node or others, with the latest state of each of their clients. Guarded by its room. */
 final class Presence {
 
-    private static final int MOST_BYTES = 4_096;
-    private static final int MOST_CLIENTS = 5;
+    private static final int MAX_BYTES = 4_096;
+    private static final int MAX_CLIENTS = 5;
 
     private final Map<Long, Entry> entries = new HashMap<>();
 
@@ -52,8 +52,8 @@ final class Presence {
     }
 
     private static void check(ClientState state) {
-        if (state.json().length() > MOST_BYTES) {
-            throw new LimitExceededException("a presence state has more than " + MOST_BYTES + " characters");
+        if (state.json().length() > MAX_BYTES) {
+            throw new LimitExceededException("a presence state has more than " + MAX_BYTES + " characters");
         }
         Json.read(state.json()); // invalid JSON would cause an exception in every other browser
     }
@@ -62,8 +62,8 @@ final class Presence {
         long known = entries.entrySet().stream()
                 .filter(entry -> entry.getValue().session == sender && !news.contains(entry.getKey()))
                 .count();
-        if (known + news.size() > MOST_CLIENTS) {
-            throw new LimitExceededException("more than " + MOST_CLIENTS + " clients in one connection");
+        if (known + news.size() > MAX_CLIENTS) {
+            throw new LimitExceededException("more than " + MAX_CLIENTS + " clients in one connection");
         }
     }
 

@@ -10,7 +10,7 @@ import org.crdt4j.error.CorruptDataException;
 /** Reads the primitives of Yjs messages. Truncated data is refused before memory is allocated for it. */
 public final class ByteInput {
 
-    private static final long MOST = 1L << 53;
+    private static final long MAX_SAFE_INTEGER = 1L << 53;
 
     private final byte[] bytes;
     private final int end;
@@ -57,7 +57,7 @@ public final class ByteInput {
             octet = octet();
             value |= (long) (octet & 0x7f) << shift;
         }
-        if (value >= MOST) {
+        if (value >= MAX_SAFE_INTEGER) {
             throw corrupt("a number beyond 53 bits");
         }
         return value;

@@ -29,7 +29,7 @@ public final class Values {
     /** The greatest nesting depth of lists and maps. */
     public static final int DEPTH = 64;
 
-    private static final long MOST_EXACT = 1L << 53;
+    private static final long MAX_EXACT = 1L << 53;
 
     private Values() {}
 
@@ -98,7 +98,7 @@ public final class Values {
         }
         if (number instanceof Long || number instanceof Short || number instanceof Byte) {
             long whole = number.longValue();
-            if (Math.abs(whole) > MOST_EXACT || whole == Long.MIN_VALUE) {
+            if (Math.abs(whole) > MAX_EXACT || whole == Long.MIN_VALUE) {
                 throw new IllegalArgumentException(number + " is not exact in JavaScript, which has 53 bits: use"
                         + " a BigInteger for a bigint, or a string");
             }

@@ -10,16 +10,16 @@ import java.util.NoSuchElementException;
 final class Permutations<E> implements Iterator<List<E>> {
 
     /** 8 elements have 40,320 orders, 12 have about 480 million. */
-    private static final int MOST_ELEMENTS = 8;
+    private static final int MAX_ELEMENTS = 8;
 
     private final List<E> elements;
     private final int[] places;
     private boolean hasNext = true;
 
     private Permutations(List<E> elements) {
-        if (elements.size() > MOST_ELEMENTS) {
+        if (elements.size() > MAX_ELEMENTS) {
             throw new MalformedCaseException("a fold of " + elements.size() + " states has too many orders; at most "
-                    + MOST_ELEMENTS + " are tried");
+                    + MAX_ELEMENTS + " are tried");
         }
         this.elements = elements;
         this.places = new int[elements.size()];

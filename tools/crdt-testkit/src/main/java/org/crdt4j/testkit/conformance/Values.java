@@ -27,7 +27,7 @@ public final class Values {
     };
 
     /** A number with more trailing zeros stays a {@link BigDecimal}, which does not store them. */
-    private static final int MOST_ZEROS = 1000;
+    private static final int MAX_ZEROS = 1000;
 
     private Values() {}
 
@@ -67,7 +67,7 @@ public final class Values {
             return whole;
         }
         BigDecimal exact = new BigDecimal(number.toString()).stripTrailingZeros();
-        boolean isWhole = exact.scale() <= 0 && exact.scale() > -MOST_ZEROS;
+        boolean isWhole = exact.scale() <= 0 && exact.scale() > -MAX_ZEROS;
         return isWhole ? exact.toBigIntegerExact() : exact;
     }
 

@@ -23,14 +23,14 @@ final class Pipe {
     private static final short MAGIC = (short) 0xC4D4;
 
     private static final int HEADER = 12;
-    private static final int MOST_PAYLOAD = 1 << 20;
+    private static final int MAX_PAYLOAD = 1 << 20;
     private static final int FRAGMENT = 11;
 
     /* PUSH, DIGEST, PING and PONG, and all messages about members and the tree. */
     private static final Set<Integer> BEST_EFFORT = Set.of(3, 4, 7, 8, 17, 18, 19, 20, 21, 22);
 
     private static final int CHUNK = 8 << 10;
-    private static final int MOST_WAITING = 1_024;
+    private static final int MAX_WAITING = 1_024;
     private static final long HELD_BACK_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,7 +41,7 @@ final class Pipe {
     private final FaultProxy.Direction direction;
     private final SplittableRandom random;
     private final DelayQueue<Packet> waiting = new DelayQueue<>();
-    private final Semaphore room = new Semaphore(MOST_WAITING);
+    private final Semaphore room = new Semaphore(MAX_WAITING);
     private long packets;
 
     Pipe(
@@ -89,7 +89,7 @@ final class Pipe {
                 in.readFully(header);
                 ByteBuffer fields = ByteBuffer.wrap(header);
                 int length = fields.getInt(4);
-                if (fields.getShort(0) != MAGIC || length < 0 || length > MOST_PAYLOAD) {
+                if (fields.getShort(0) != MAGIC || length < 0 || length > MAX_PAYLOAD) {
                     post(header.clone(), 0);
                     readBytes(in);
                     return;
