@@ -28,6 +28,11 @@ final class Differences {
         boolean isOneSided() {
             return from == to || otherFrom == otherTo;
         }
+
+        /** Returns by how much the replacement is longer. */
+        int growth() {
+            return (otherTo - otherFrom) - (to - from);
+        }
     }
 
     private final int[] one;
@@ -45,6 +50,31 @@ final class Differences {
     static List<Hunk> between(List<?> one, List<?> other) {
         Map<Object, Integer> numbers = new HashMap<>();
         return between(numbered(one, numbers), numbered(other, numbers), 1);
+    }
+
+    /**
+     * The same for lists whose items keep their places. Among equal items, an insert and a removal that cancel out shift all items between
+     * them; they are turned into two replacements.
+     */
+    static List<Hunk> inPlace(List<?> one, List<?> other) {
+        Map<Object, Integer> numbers = new HashMap<>();
+        int[] first = numbered(one, numbers);
+        int[] second = numbered(other, numbers);
+        List<Hunk> hunks = between(first, second, 1);
+        for (int index = 1; index < hunks.size(); index++) {
+            Hunk left = hunks.get(index - 1);
+            Hunk right = hunks.get(index);
+            int by = Math.max(0, Math.min(left.growth(), -right.growth()));
+            int otherBy = Math.max(0, Math.min(-left.growth(), right.growth()));
+            Hunk wider = new Hunk(left.from, left.to + by, left.otherFrom, left.otherTo + otherBy);
+            Hunk narrower = new Hunk(right.from + by, right.to, right.otherFrom + otherBy, right.otherTo);
+            if (Arrays.equals(first, wider.to, narrower.from, second, wider.otherTo, narrower.otherFrom)) {
+                hunks.set(index - 1, wider);
+                hunks.set(index, narrower);
+            }
+        }
+        hunks.removeIf(hunk -> hunk.from == hunk.to && hunk.otherFrom == hunk.otherTo);
+        return hunks;
     }
 
     /** The same for numbers; {@code window} is how many equal ones in a row are unlikely to be a coincidence. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -35,7 +36,27 @@ final class Edit {
 
     /** Returns the edit that applies the changes of a copy to the current list. */
     static Edit ofList(List<?> before, List<?> after, List<?> now) {
-        return new Edit(before.size(), Differences.between(before, after), Differences.between(before, now), false);
+        List<Differences.Hunk> meanwhile = Differences.inPlace(before, now);
+        return new Edit(before.size(), divided(Differences.inPlace(before, after), meanwhile), meanwhile, false);
+    }
+
+    /* Divides replacements where the copy lacks elements, so that each new element takes the place of the one that it replaces. */
+    private static List<Differences.Hunk> divided(List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile) {
+        List<Differences.Hunk> parts = new ArrayList<>();
+        int next = 0;
+        for (Differences.Hunk hunk : hunks) {
+            Differences.Hunk rest = hunk;
+            for (; next < meanwhile.size() && meanwhile.get(next).to() < rest.to(); next++) {
+                int at = meanwhile.get(next).to();
+                int otherAt = rest.otherFrom() + at - rest.from();
+                if (at > rest.from() && otherAt < rest.otherTo()) {
+                    parts.add(new Differences.Hunk(rest.from(), at, rest.otherFrom(), otherAt));
+                    rest = new Differences.Hunk(at, rest.to(), otherAt, rest.otherTo());
+                }
+            }
+            parts.add(rest);
+        }
+        return parts;
     }
 
     private Edit(int length, List<Differences.Hunk> hunks, List<Differences.Hunk> meanwhile, boolean continues) {

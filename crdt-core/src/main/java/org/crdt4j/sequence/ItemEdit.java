@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
+import static org.crdt4j.sequence.ItemSources.NONE;
+
 import java.util.BitSet;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,132 +16,109 @@ import org.jspecify.annotations.Nullable;
  */
 final class ItemEdit<E> {
 
-    private static final int ABSENT = -1;
-
     private final MovableList<E> list;
     private final List<E> before;
     private final List<E> after;
+    private final ItemSources edited;
+    private final ItemSources meanwhile;
 
-    /* for each item of the copy: its key, null if it has been removed since; whether it has been moved or set since; whether moved */
+    /* the values of the changed copy that need no move */
+    private final BitSet inOrder;
+
+    /* for each item of the copy: its key, null if it has been removed since; whether it has been moved since */
     private final @Nullable String[] keys;
-    private final BitSet touched = new BitSet();
     private final BitSet movedSince = new BitSet();
 
-    /* for each value of the changed copy: its index in the original copy */
-    private final int[] sources;
+    /* the keys of the items that the copy lacks */
+    private final Set<String> unknown = new HashSet<>();
 
     ItemEdit(MovableList<E> list, List<E> before, List<E> after) {
         this.list = list;
         this.before = before;
         this.after = after;
-        keys = new String[before.size()];
-        sources = sources(before, after, Differences.between(before, after));
-        findKeys();
-    }
-
-    private void findKeys() {
         List<E> now = list.value();
-        List<Differences.Hunk> meanwhile = Differences.between(before, now);
-        meanwhile.forEach(hunk -> touched.set(hunk.from(), hunk.to()));
-        int[] origins = sources(before, now, meanwhile);
-        for (int index = 0; index < origins.length; index++) {
-            int item = origins[index];
-            if (item != ABSENT) {
-                String key = list.items().key(index);
-                boolean isSameValue = now.get(index).equals(before.get(item));
-                keys[item] = isSameValue || list.wasChanged(key) ? key : null;
-                movedSince.set(item, isSameValue && touched.get(item));
-            }
+        edited = new ItemSources(before, after);
+        meanwhile = new ItemSources(before, now);
+        inOrder = edited.inOrder();
+        keys = new String[before.size()];
+        for (int index = 0; index < now.size(); index++) {
+            findKey(index, now.get(index));
         }
     }
 
-    /* A value that is missing in one place and new in another was moved. Any other value in the place of a missing one was set. */
-    private static <E> int[] sources(List<E> before, List<E> after, List<Differences.Hunk> hunks) {
-        int[] sources = new int[after.size()];
-        Map<E, Deque<Integer>> gone = new HashMap<>();
-        int same = 0;
-        int shift = 0;
-        for (Differences.Hunk hunk : hunks) {
-            for (; same < hunk.otherFrom(); same++) {
-                sources[same] = same + shift;
-            }
-            for (int item = hunk.from(); item < hunk.to(); item++) {
-                gone.computeIfAbsent(before.get(item), value -> new ArrayDeque<>())
-                        .add(item);
-            }
-            same = hunk.otherTo();
-            shift = hunk.to() - same;
+    private void findKey(int index, E value) {
+        String key = list.items().key(index);
+        int item = meanwhile.isOneForOne(index) ? meanwhile.replacedBy(index) : meanwhile.of(index);
+        boolean isSameValue = item != NONE && value.equals(before.get(item));
+        if (isSameValue || (item != NONE && list.wasChanged(key))) {
+            keys[item] = key;
+            movedSince.set(item, isSameValue && meanwhile.isChanged(item));
+        } else {
+            unknown.add(key);
         }
-        for (; same < sources.length; same++) {
-            sources[same] = same + shift;
-        }
-        Set<Integer> moved = new HashSet<>();
-        for (Differences.Hunk hunk : hunks) {
-            for (int item = hunk.otherFrom(); item < hunk.otherTo(); item++) {
-                Deque<Integer> known = gone.get(after.get(item));
-                sources[item] = known == null || known.isEmpty() ? ABSENT : known.remove();
-                moved.add(sources[item]);
-            }
-        }
-        for (Differences.Hunk hunk : hunks) {
-            int source = hunk.from();
-            for (int item = hunk.otherFrom(); item < hunk.otherTo(); item++) {
-                while (source < hunk.to() && moved.contains(source)) {
-                    source++;
-                }
-                if (sources[item] == ABSENT && source < hunk.to()) {
-                    sources[item] = source++;
-                }
-            }
-        }
-        return sources;
     }
 
+    /* Missing items are removed last, since they show where their replacements belong. */
     void make() {
-        BitSet kept = (BitSet) touched.clone();
-        Arrays.stream(sources).filter(source -> source != ABSENT).forEach(kept::set);
-        for (int item = 0; item < keys.length; item++) {
-            int index = kept.get(item) ? ABSENT : indexOf(keys[item]);
-            if (index >= 0) {
-                list.remove(index);
-            }
-        }
-        /* the largest set of items that are still in their original order: only the others are moved */
-        List<Integer> ascending = IncreasingSubsequence.longestIn(sources);
-        int next = 0;
         String last = null;
-        for (int item = 0; item < sources.length; item++) {
-            boolean stays = next < ascending.size() && ascending.get(next) == item;
-            next += stays ? 1 : 0;
-            last = put(item, stays, last);
+        for (int value = 0; value < after.size(); value++) {
+            last = put(value, last);
+        }
+        for (int item = 0; item < keys.length; item++) {
+            if (edited.isMissing(item) && !meanwhile.isChanged(item)) {
+                list.remove(indexOf(keys[item]));
+            }
         }
     }
 
     /* Puts a value after the item `last`, and returns the item that the next value has to follow. */
-    private @Nullable String put(int item, boolean stays, @Nullable String last) {
-        int place = last == null ? 0 : indexOf(last) + 1;
-        E value = after.get(item);
-        boolean isNewValue = sources[item] == ABSENT || !value.equals(before.get(sources[item]));
-        String key = sources[item] == ABSENT ? null : keys[sources[item]];
-        int index = indexOf(key);
-        if (index < 0) {
+    private @Nullable String put(int value, @Nullable String last) {
+        boolean stays = inOrder.get(value);
+        int item = edited.of(value);
+        boolean isNewValue = item == NONE || !after.get(value).equals(before.get(item));
+        String key = item == NONE ? null : keys[item];
+        if (key == null) {
             if (!isNewValue) {
                 return last; // it has been removed since
             }
-            list.add(place, value);
+            int place = placeOfNew(value, last);
+            list.add(place, after.get(value));
             return list.items().key(place);
         }
         if (isNewValue) {
-            list.set(index, value);
+            list.set(indexOf(key), after.get(value));
         }
         if (!stays) {
+            int index = indexOf(key);
+            int place = placeAfter(last);
             list.move(index, index < place ? place - 1 : place);
         }
         /* an item that another user has moved away does not take the following ones with it */
-        return stays && movedSince.get(sources[item]) ? last : key;
+        return stays && movedSince.get(item) ? last : key;
+    }
+
+    /* A replacement goes where the replaced item is, unless that is beyond the next item that stays. */
+    private int placeOfNew(int value, @Nullable String last) {
+        int replaced = edited.replacedBy(value);
+        int next = inOrder.nextSetBit(value);
+        boolean isInPlace =
+                replaced != NONE && !meanwhile.isChanged(replaced) && (next < 0 || replaced < edited.of(next));
+        int index = isInPlace ? indexOf(keys[replaced]) : NONE;
+        return index > indexOf(last) ? index + 1 : placeAfter(last);
+    }
+
+    /* Items that the copy lacks are older, so they come first, except at the beginning. */
+    private int placeAfter(@Nullable String last) {
+        int place = indexOf(last) + 1;
+        while (last != null
+                && place < list.size()
+                && unknown.contains(list.items().key(place))) {
+            place++;
+        }
+        return place;
     }
 
     private int indexOf(@Nullable String key) {
-        return key == null ? ABSENT : list.indexOfKey(key);
+        return key == null ? NONE : list.indexOfKey(key);
     }
 }

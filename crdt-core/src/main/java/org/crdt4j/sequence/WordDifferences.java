@@ -12,7 +12,9 @@ import org.crdt4j.sequence.Differences.Hunk;
  */
 final class WordDifferences {
 
-    /* A token is a word or one other character, with the whitespace that follows it. Each ideograph is a token. */
+    /* The words are compared first, so that an unchanged word is kept whatever happens to the spaces and punctuation around it. The text
+     * between two kept words is then compared by tokens. A token is a word or one other character, with the whitespace that follows it.
+     * Each ideograph is a word. */
 
     private static final int WINDOW = 12;
 
@@ -38,9 +40,65 @@ final class WordDifferences {
         while (!startsToken(one, one.length() - end) || !startsToken(other, other.length() - end)) {
             end--;
         }
-        List<Integer> bounds = bounds(one, start, one.length() - end);
-        List<Integer> otherBounds = bounds(other, start, other.length() - end);
+        return byWords(one, other, new Hunk(start, one.length() - end, start, other.length() - end));
+    }
+
+    private static List<Hunk> byWords(String one, String other, Hunk range) {
+        Words words = Words.in(one, range.from(), range.to());
+        Words otherWords = Words.in(other, range.otherFrom(), range.otherTo());
+        List<Hunk> changed = new ArrayList<>(Differences.between(words.words, otherWords.words));
+        changed.add(new Hunk(words.size(), words.size(), otherWords.size(), otherWords.size()));
         List<Hunk> hunks = new ArrayList<>();
+        int from = range.from();
+        int otherFrom = range.otherFrom();
+        int word = 0;
+        for (Hunk next : changed) {
+            for (; word < next.from(); word++) {
+                int start = words.starts.get(word);
+                int otherStart = otherWords.starts.get(word + next.otherFrom() - next.from());
+                addByTokens(one, other, new Hunk(from, start, otherFrom, otherStart), hunks);
+                from = start + words.words.get(word).length();
+                otherFrom = otherStart + from - start;
+            }
+            word = next.to();
+        }
+        addByTokens(one, other, new Hunk(from, range.to(), otherFrom, range.otherTo()), hunks);
+        return hunks;
+    }
+
+    /** The words in a range of a text, and the index at which each starts. */
+    private record Words(List<String> words, List<Integer> starts) {
+
+        static Words in(String text, int from, int to) {
+            Words found = new Words(new ArrayList<>(), new ArrayList<>());
+            for (int start = from; start < to; ) {
+                int first = text.codePointAt(start);
+                int end = start + Character.charCount(first);
+                while (isInWord(first) && end < to && isInWord(text.codePointAt(end))) {
+                    end += Character.charCount(text.codePointAt(end));
+                }
+                if (Character.isLetterOrDigit(first)) {
+                    found.words.add(text.substring(start, end));
+                    found.starts.add(start);
+                }
+                start = end;
+            }
+            return found;
+        }
+
+        int size() {
+            return words.size();
+        }
+    }
+
+    private static void addByTokens(String one, String other, Hunk range, List<Hunk> hunks) {
+        int length = range.to() - range.from();
+        if (length == range.otherTo() - range.otherFrom()
+                && one.regionMatches(range.from(), other, range.otherFrom(), length)) {
+            return;
+        }
+        List<Integer> bounds = bounds(one, range.from(), range.to());
+        List<Integer> otherBounds = bounds(other, range.otherFrom(), range.otherTo());
         for (Hunk tokens : Differences.between(tokens(one, bounds), tokens(other, otherBounds))) {
             Hunk words = new Hunk(
                     bounds.get(tokens.from()),
@@ -49,7 +107,6 @@ final class WordDifferences {
                     otherBounds.get(tokens.otherTo()));
             hunks.addAll(words.isOneSided() ? List.of(words) : refined(one, other, words));
         }
-        return hunks;
     }
 
     private static boolean startsToken(String text, int index) {
@@ -68,7 +125,7 @@ final class WordDifferences {
     private static List<Integer> bounds(String text, int from, int to) {
         List<Integer> bounds = new ArrayList<>();
         for (int index = from; index <= to; index++) {
-            if (startsToken(text, index)) {
+            if (index == from || index == to || startsToken(text, index)) {
                 bounds.add(index);
             }
         }
