@@ -181,11 +181,18 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         Objects.requireNonNull(key, "key");
         KeyStore<S> before = store().get(key);
         DotSet aliveBefore = before == null ? DotSet.empty() : before.alive();
-        T updated = child(key, before == null ? typeOf(key).bottomStore() : before.child());
-        Causal<S> childDelta = updated.inOneDelta(() -> mutators.accept(updated));
-        if (store().get(key) != before) {
-            throw new IllegalStateException(
-                    "key " + key + " was changed within its own update: use the child that is given");
+        UpdateContext update = new UpdateContext(replicaContext());
+        T updated = within(typeOf(key).over(update, before == null ? typeOf(key).bottomStore() : before.child()));
+        Causal<S> childDelta;
+        try {
+            childDelta = updated.inOneDelta(() -> mutators.accept(updated));
+            if (store().get(key) != before) {
+                throw new IllegalStateException(
+                        "key " + key + " was changed within its own update: use the child that is given");
+            }
+            update.passTo(replicaContext());
+        } finally {
+            update.rollBack(); // nothing is left to roll back after a success
         }
         if (!keeps && childDelta.isBottom()) {
             return nothing();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 
 /** Creates cursors and resolves them to indexes. */
@@ -29,6 +30,12 @@ final class Cursors {
     static Dot nameAt(Order order, int index) {
         Place place = order.at(index);
         return order.run(place).dot(place.offset());
+    }
+
+    /** Returns whether an order has an element beside a cursor, or the cursor is at one of its ends. */
+    static boolean hasNeighbour(Order order, Cursor cursor) {
+        return Stream.of(cursor.previous(), cursor.next())
+                .anyMatch(name -> name == null || order.find(name.replica(), name.counter()) != null);
     }
 
     /** Finds the index before or after an element, or {@link #GONE} if it is absent. */

@@ -28,11 +28,6 @@ final class Differences {
         boolean isOneSided() {
             return from == to || otherFrom == otherTo;
         }
-
-        /** Returns by how much the replacement is longer. */
-        int growth() {
-            return (otherTo - otherFrom) - (to - from);
-        }
     }
 
     private final int[] one;
@@ -52,29 +47,35 @@ final class Differences {
         return between(numbered(one, numbers), numbered(other, numbers), 1);
     }
 
-    /**
-     * The same for lists whose items keep their places. Among equal items, an insert and a removal that cancel out shift all items between
-     * them; they are turned into two replacements.
-     */
+    /** The same for lists with equal items, where many differences are equally short: prefers the one that keeps items at their indexes. */
     static List<Hunk> inPlace(List<?> one, List<?> other) {
         Map<Object, Integer> numbers = new HashMap<>();
         int[] first = numbered(one, numbers);
         int[] second = numbered(other, numbers);
-        List<Hunk> hunks = between(first, second, 1);
-        for (int index = 1; index < hunks.size(); index++) {
-            Hunk left = hunks.get(index - 1);
-            Hunk right = hunks.get(index);
-            int by = Math.max(0, Math.min(left.growth(), -right.growth()));
-            int otherBy = Math.max(0, Math.min(-left.growth(), right.growth()));
-            Hunk wider = new Hunk(left.from, left.to + by, left.otherFrom, left.otherTo + otherBy);
-            Hunk narrower = new Hunk(right.from + by, right.to, right.otherFrom + otherBy, right.otherTo);
-            if (Arrays.equals(first, wider.to, narrower.from, second, wider.otherTo, narrower.otherFrom)) {
-                hunks.set(index - 1, wider);
-                hunks.set(index, narrower);
+        List<Hunk> shortest = between(first, second, 1);
+        List<Hunk> byIndex = byIndex(first, second);
+        return removedBy(byIndex) <= removedBy(shortest) ? byIndex : shortest;
+    }
+
+    private static List<Hunk> byIndex(int[] one, int[] other) {
+        List<Hunk> hunks = new ArrayList<>();
+        int from = 0;
+        for (int index = 0; index < Math.min(one.length, other.length); index++) {
+            if (one[index] == other[index]) {
+                if (from < index) {
+                    hunks.add(new Hunk(from, index, from, index));
+                }
+                from = index + 1;
             }
         }
-        hunks.removeIf(hunk -> hunk.from == hunk.to && hunk.otherFrom == hunk.otherTo);
+        if (from < Math.max(one.length, other.length)) {
+            hunks.add(new Hunk(from, one.length, from, other.length));
+        }
         return hunks;
+    }
+
+    private static int removedBy(List<Hunk> hunks) {
+        return hunks.stream().mapToInt(hunk -> hunk.to - hunk.from).sum();
     }
 
     /** The same for numbers; {@code window} is how many equal ones in a row are unlikely to be a coincidence. */

@@ -46,7 +46,7 @@ final class Edit {
         int next = 0;
         for (Differences.Hunk hunk : hunks) {
             Differences.Hunk rest = hunk;
-            for (; next < meanwhile.size() && meanwhile.get(next).to() < rest.to(); next++) {
+            for (; next < meanwhile.size() && meanwhile.get(next).to() <= rest.to(); next++) {
                 int at = meanwhile.get(next).to();
                 int otherAt = rest.otherFrom() + at - rest.from();
                 if (at > rest.from() && otherAt < rest.otherTo()) {

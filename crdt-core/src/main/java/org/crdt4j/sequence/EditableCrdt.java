@@ -44,8 +44,11 @@ public abstract sealed class EditableCrdt<S extends DotStore<S>, C> extends Caus
         }
     }
 
-    /** Reverts a change and records that in {@code reverse}. Returns the new names of restored elements, if any. */
-    abstract Names.@Nullable Renaming revert(Step.Change change, Step reverse);
+    /** Reverts a change and records that in the reversal. Returns the new names of restored elements, if any. */
+    abstract @Nullable Renaming revert(Step.Change change, Reversal reversal);
+
+    /** Called when all changes of a step are reverted. */
+    void complete(Reversal reversal) {}
 
     @Override
     public final void recordIn(History history, Runnable edits) {
@@ -53,17 +56,17 @@ public abstract sealed class EditableCrdt<S extends DotStore<S>, C> extends Caus
         try {
             record(next, edits);
         } finally {
-            history.add(next);
+            history.add(next, replicaContext());
         }
     }
 
     @Override
     public final Causal<S> undo(History history) {
-        return inOneDelta(() -> history.undo(this));
+        return inOneDelta(() -> history.undo(this, replicaContext()));
     }
 
     @Override
     public final Causal<S> redo(History history) {
-        return inOneDelta(() -> history.redo(this));
+        return inOneDelta(() -> history.redo(this, replicaContext()));
     }
 }

@@ -1,26 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Tentative;
 
 /**
  * The latest edits of one user, for undo and redo. Edits of other users are kept: undoing an insert removes what remains of it, and undoing
  * a removal inserts the same content again.
  *
  * <p>{@link Editable#recordIn} records steps; {@link Editable#undo} and {@link Editable#redo} use them. Typing a word is one step, and so
- * are adjacent deletions. A history belongs to one text or list, and is neither replicated nor stored. Thread-safe.
+ * are adjacent deletions. A transaction or a nested update that fails leaves the history as it was. A history belongs to one text
+ * or list, and is neither replicated nor stored. Thread-safe.
  */
 public final class History {
 
     private static final int STEPS = 100;
 
+    /* At this length, the log of renamings is applied to all steps and dropped. */
+    private static final int MOST_RENAMINGS = 1_000;
+
     private final int most;
-    private final Deque<Step> done = new ArrayDeque<>();
-    private final Deque<Step> undone = new ArrayDeque<>();
+
+    /* all immutable, so that a rollback only has to put them back */
+    private Steps done = Steps.NONE;
+    private Steps undone = Steps.NONE;
+    private Renamings renamings = Renamings.NONE;
 
     /** Creates a history of the latest 100 steps. */
     public History() {
@@ -60,65 +65,81 @@ public final class History {
 
     /** Discards all steps. */
     public synchronized void clear() {
-        done.clear();
-        undone.clear();
+        set(Steps.NONE, Steps.NONE, Renamings.NONE);
+    }
+
+    private synchronized void set(Steps newDone, Steps newUndone, Renamings newRenamings) {
+        done = newDone;
+        undone = newUndone;
+        renamings = newRenamings;
+    }
+
+    /* Ties the next change of this history to the update in which it is made. */
+    private void changeWith(ReplicaContext context) {
+        if (context instanceof Tentative update) {
+            Steps oldDone = done;
+            Steps oldUndone = undone;
+            Renamings oldRenamings = renamings;
+            update.onRollback(() -> set(oldDone, oldUndone, oldRenamings));
+        }
     }
 
     /** Records an edit. */
-    synchronized void add(Step step) {
+    synchronized void add(Step step, ReplicaContext context) {
         if (step.isEmpty()) {
             return;
         }
-        undone.clear();
-        Step last = done.peekLast();
-        if (last == null || !last.takes(step)) {
-            push(step);
+        changeWith(context);
+        step.complete(renamings);
+        undone = Steps.NONE;
+        done = !done.isEmpty() && step.absorbs(done.last()) ? done.withLast(step) : done.and(step, most);
+    }
+
+    /** Undoes the latest step that still has an effect. */
+    synchronized void undo(EditableCrdt<?, ?> live, ReplicaContext context) {
+        changeWith(context);
+        for (boolean hasEffect = false; !hasEffect && !done.isEmpty(); ) {
+            hasEffect = revert(done.last(), live, reverse -> {
+                done = done.withoutLast();
+                undone = reverse.isEmpty() ? undone : undone.and(reverse, most);
+            });
         }
     }
 
-    private void push(Step step) {
-        done.addLast(step);
-        if (done.size() > most) {
-            done.removeFirst();
+    /** Redoes the latest undone step that still has an effect. */
+    synchronized void redo(EditableCrdt<?, ?> live, ReplicaContext context) {
+        changeWith(context);
+        for (boolean hasEffect = false; !hasEffect && !undone.isEmpty(); ) {
+            hasEffect = revert(undone.last(), live, reverse -> {
+                undone = undone.withoutLast();
+                done = reverse.isEmpty() ? done : done.and(reverse, most);
+            });
         }
     }
 
-    /** Undoes the latest step that still has an effect, and returns whether there was one. */
-    synchronized boolean undo(EditableCrdt<?, ?> live) {
-        Step reverse = revertLast(done, live);
-        if (reverse != null) {
-            undone.addLast(reverse);
-        }
-        return reverse != null;
-    }
-
-    /** Redoes the step that was undone last, and returns whether there was one. */
-    synchronized boolean redo(EditableCrdt<?, ?> live) {
-        Step reverse = revertLast(undone, live);
-        if (reverse != null) {
-            push(reverse);
-        }
-        return reverse != null;
-    }
-
-    private @Nullable Step revertLast(Deque<Step> steps, EditableCrdt<?, ?> live) {
-        while (!steps.isEmpty()) {
-            Step step = steps.removeLast();
-            Step reverse = new Step();
-            Names.Renaming renamed = new Names.Renaming();
-            try {
-                step.revert(live, reverse, renamed);
-            } finally {
-                if (!renamed.isEmpty()) {
-                    Stream.of(done, undone, List.of(reverse))
-                            .flatMap(some -> some.stream())
-                            .forEach(other -> other.rename(renamed));
-                }
-            }
-            if (!reverse.isEmpty()) {
-                return reverse;
+    /* Returns whether the step had an effect. A step that fails before it has one is not used up. */
+    private boolean revert(Step step, EditableCrdt<?, ?> live, Consumer<Step> replaceBy) {
+        Reversal reversal = new Reversal(step.renamingIn(renamings));
+        boolean isComplete = false;
+        try {
+            reversal.revert(step, live);
+            isComplete = true;
+        } finally {
+            if (isComplete || !reversal.reverse.isEmpty()) {
+                reversal.reverse.complete(renamings);
+                replaceBy.accept(reversal.reverse);
+                log(reversal.own);
             }
         }
-        return null;
+        return !reversal.reverse.isEmpty();
+    }
+
+    private void log(Renaming renaming) {
+        Renamings all = renamings.and(renaming);
+        if (all.size() < MOST_RENAMINGS) {
+            renamings = all;
+        } else {
+            set(done.map(step -> step.settled(all)), undone.map(step -> step.settled(all)), Renamings.NONE);
+        }
     }
 }

@@ -175,8 +175,9 @@ final class Inserter {
         return Siblings.compare(name, sibling, parent, order.authors()) < 0;
     }
 
-    /* returns the first place after the right subtrees of an element */
-    private @Nullable Place endOf(Place root) {
+    /** Returns the first place after the right subtrees of an element, or null at the end. */
+    @Nullable
+    Place endOf(Place root) {
         Place before = root;
         Place at = order.nextRun(root);
         while (at != null) {
@@ -206,8 +207,8 @@ final class Inserter {
         return at;
     }
 
-    /* returns the first place of the subtree of an element */
-    private Place startOf(Place root, long under) {
+    /** Returns the first place of the subtree of an element with a given {@code under}. */
+    Place startOf(Place root, long under) {
         Place at = root;
         for (Place next = siblingBefore(at, under); next != null; next = siblingBefore(at, under)) {
             long leftOf = order.leftOf(next);

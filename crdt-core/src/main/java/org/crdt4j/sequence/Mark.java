@@ -87,7 +87,7 @@ public record Mark(
     }
 
     /** Returns this mark with the new names of characters that were inserted again. */
-    Mark renamed(Names.Renaming renaming) {
+    Mark renamed(Renaming renaming) {
         return new Mark(name, value, Objects.requireNonNull(renaming.of(first)), renaming.of(end), includesEnd);
     }
 

@@ -2,68 +2,96 @@
 package org.crdt4j.sequence;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
-import org.crdt4j.causality.Dot;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.crdt4j.causality.DotFun;
-import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.ReplicaContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A recorded change of the marks of a {@link RichText}.
  *
- * @param before the marks that were replaced, by key
- * @param after the new marks by key; empty for the replaced ones
+ * @param replaced the marks that it has removed, in the order in which they rank
+ * @param written the keys of the marks that it has written
  */
-record MarkChange(Map<String, DotFun<Stamped<Mark>>> before, Map<String, DotFun<Stamped<Mark>>> after)
-        implements Step.Change {
+record MarkChange(List<Replaced> replaced, Set<String> written) implements Step.Change {
 
     /**
-     * Returns the writes that revert this change. Replaced marks are restored with their original times, so later marks of other users
-     * still win.
-     *
-     * @param store the current text and marks
-     * @param surroundings provides new events
-     * @return the writes by key; none if the change no longer has an effect
+     * A removed mark. A compaction may drop the characters at its ends, so cursors are kept for them, unless they had not arrived.
      */
-    Map<String, DotFun<Stamped<Mark>>> reverted(RichStore store, ReplicaContext surroundings) {
-        DotMap<String, DotFun<Stamped<Mark>>> present = store.marks();
+    record Replaced(
+            MarkWrite write,
+            @Nullable Cursor start,
+            @Nullable Cursor end) {
+
+        static Replaced of(MarkWrite write, Order order) {
+            Mark mark = write.mark();
+            if (!MarkEnds.canPlace(mark, order)) {
+                return new Replaced(write, null, null);
+            }
+            int from = mark.startIn(order);
+            int to = Math.max(from, mark.endIn(order));
+            return new Replaced(
+                    write, Cursors.around(order, from, from, true), Cursors.around(order, to, to, !mark.includesEnd()));
+        }
+
+        /** Returns the mark with its ends at visible characters, or null if they are unknown. */
+        @Nullable
+        Mark placedIn(Order order) {
+            if (start == null || end == null || order.length() == 0) {
+                return MarkEnds.canPlace(write.mark(), order) ? MarkEnds.atVisible(write.mark(), order) : null;
+            }
+            return Cursors.hasNeighbour(order, start) && Cursors.hasNeighbour(order, end)
+                    ? MarkEnds.between(write.mark(), Cursors.indexOf(order, start), Cursors.indexOf(order, end), order)
+                    : null;
+        }
+
+        Replaced renamed(Renaming renaming) {
+            return start == null || end == null ? this : new Replaced(write, renaming.of(start), renaming.of(end));
+        }
+    }
+
+    /** Records the writes by key that are about to be made; an empty one removes a mark. */
+    static MarkChange of(Map<String, DotFun<Stamped<Mark>>> touched, RichStore store) {
+        List<Replaced> replaced = MarkWrite.lastUnder(touched.keySet(), store).stream()
+                .map(old -> Replaced.of(old, store.text().order()))
+                .toList();
+        return new MarkChange(
+                replaced,
+                touched.entrySet().stream()
+                        .filter(write -> !write.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Returns the writes by key that revert this change; none if it no longer has an effect. Replaced marks are restored with their original
+     * times, so later marks of other users still win.
+     */
+    Map<String, DotFun<Stamped<Mark>>> reverted(RichStore store, ReplicaContext context, Reversal reversal) {
         Order order = store.text().order();
         Map<String, DotFun<Stamped<Mark>>> reverted = new HashMap<>();
-        after.forEach((name, marks) -> {
-            if (!marks.isEmpty() && present.containsKey(name)) {
-                reverted.put(name, DotFun.empty());
+        written.stream().filter(store.marks()::containsKey).forEach(key -> reverted.put(key, DotFun.empty()));
+        if (!written.isEmpty() && reverted.isEmpty()) {
+            return reverted;
+        }
+        for (Replaced old : replaced) {
+            MarkWrite write = old.write;
+            Mark mark = store.marks().containsKey(write.key()) ? null : old.placedIn(order);
+            if (mark != null) {
+                reversal.moved(write.key(), write.mark(), mark);
+                reverted.put(write.key(), DotFun.of(context.nextDot(), new Stamped<>(write.time(), mark)));
             }
-        });
-        boolean wasRemoval = after.values().stream().allMatch(DotFun::isEmpty);
-        if (wasRemoval || !reverted.isEmpty()) {
-            before.forEach((name, marks) -> {
-                Stamped<Mark> last = marks.value(marks.size() - 1);
-                Mark mark = Objects.requireNonNull(last.value());
-                if (!present.containsKey(name) && MarkEnds.canPlace(mark, order)) {
-                    Dot event = surroundings.nextDot();
-                    reverted.put(name, DotFun.of(event, new Stamped<>(last.time(), MarkEnds.atVisible(mark, order))));
-                }
-            });
         }
         return reverted;
     }
 
     @Override
-    public Step.Change renamed(Names.Renaming renaming) {
-        return with(mark -> mark.renamed(renaming));
-    }
-
-    /** Returns this change with other ends for the marks that were replaced. */
-    MarkChange with(UnaryOperator<Mark> move) {
-        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>(before);
-        moved.replaceAll((name, marks) -> {
-            Stamped<Mark> last = marks.value(marks.size() - 1);
-            Mark mark = move.apply(Objects.requireNonNull(last.value()));
-            return DotFun.of(marks.dot(marks.size() - 1), new Stamped<>(last.time(), mark));
-        });
-        return new MarkChange(moved, after);
+    public Step.Change renamed(Renaming renaming) {
+        return new MarkChange(
+                replaced.stream().map(old -> old.renamed(renaming)).toList(), written);
     }
 }

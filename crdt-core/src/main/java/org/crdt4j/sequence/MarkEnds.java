@@ -3,32 +3,38 @@ package org.crdt4j.sequence;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.DotFun;
-import org.crdt4j.causality.Stamped;
 
 /**
- * Where the marks near some removed text began and ended, so that they cover the same characters when an undo restores it. The restored text
- * consists of new characters, which may lie on either side of older removed ones. So all ends are recorded at visible characters.
+ * Where the marks of some removed text and of its neighbours began and ended. An undo needs this if the tombstones no longer show it: see
+ * {@link MarkRestoration}.
  *
  * @param marks the marks by their keys
  */
-record MarkEnds(Map<String, Mark> marks) implements Step.Change {
+record MarkEnds(Map<String, Ends> marks) implements Step.Change {
 
-    /** Records the marks that begin or end in or beside the text that an edit has removed. */
+    /** The event that has written a mark, and the mark with its ends at visible characters. */
+    record Ends(Dot write, Mark mark) {}
+
+    /** Records the visible marks that begin or end in or beside the text that an edit has removed. */
     static MarkEnds of(RichStore before, Order after) {
         MarkRanges ranges = MarkRanges.of(before);
-        Map<String, Mark> marks = new HashMap<>();
-        for (Splices.Range range : Splices.ranges(ranges.order(), after)) {
-            if (range.removed() > 0) {
-                ranges.forEachEndNear(range.from(), range.from() + range.removed(), write -> {
-                    DotFun<Stamped<Mark>> writes =
-                            Objects.requireNonNull(before.marks().get(write.key()));
-                    if (writes.dot(writes.size() - 1).equals(write.dot())) {
-                        marks.computeIfAbsent(write.key(), key -> atVisible(write.mark(), ranges.order()));
-                    }
-                });
+        Order order = ranges.order();
+        Map<String, Ends> marks = new HashMap<>();
+        for (Splices.Range range : Splices.ranges(order, after)) {
+            int start = range.from();
+            int end = start + range.removed();
+            if (start < end) {
+                ranges.forEachPart(
+                        Math.max(0, start - 1),
+                        Math.min(order.length(), end + 1),
+                        (from, to, stack) -> stack.forEach(write -> {
+                            Mark mark = write.mark();
+                            if (!marks.containsKey(write.key())
+                                    && (mark.startIn(order) >= start || mark.endIn(order) <= end)) {
+                                marks.put(write.key(), new Ends(write.dot(), atVisible(mark, order)));
+                            }
+                        }));
             }
         }
         return new MarkEnds(marks);
@@ -44,11 +50,11 @@ record MarkEnds(Map<String, Mark> marks) implements Step.Change {
      * replicas may have dropped removed characters by compaction.
      */
     static Mark atVisible(Mark mark, Order order) {
-        if (!canPlace(mark, order)) {
-            return mark;
-        }
-        int from = mark.startIn(order);
-        int to = mark.endIn(order);
+        return canPlace(mark, order) ? between(mark, mark.startIn(order), mark.endIn(order), order) : mark;
+    }
+
+    /** Returns a mark with its ends at a range of a text that is not empty. */
+    static Mark between(Mark mark, int from, int to, Order order) {
         if (from >= to) {
             Dot near = Cursors.nameAt(order, Math.min(from, order.length() - 1));
             return new Mark(mark.name(), mark.value(), near, near, false);
@@ -59,9 +65,9 @@ record MarkEnds(Map<String, Mark> marks) implements Step.Change {
     }
 
     @Override
-    public Step.Change renamed(Names.Renaming renaming) {
-        Map<String, Mark> renamed = new HashMap<>(marks);
-        renamed.replaceAll((key, mark) -> mark.renamed(renaming));
+    public Step.Change renamed(Renaming renaming) {
+        Map<String, Ends> renamed = new HashMap<>(marks);
+        renamed.replaceAll((key, ends) -> new Ends(ends.write, ends.mark.renamed(renaming)));
         return new MarkEnds(renamed);
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.internal.SortedTree;
 import org.crdt4j.sequence.Boundary.Point;
@@ -45,6 +44,11 @@ record MarkRanges(Order order, MarkIndex index) {
         return character < 0 || character >= order.length() ? MarkStack.EMPTY : stackBefore(countBefore(character));
     }
 
+    /** Returns the marks of a character that may be removed. */
+    MarkStack at(Place place) {
+        return stackBefore(new Point(place, Side.START).countUpTo(index.segments(), order));
+    }
+
     /** Divides a range at the boundaries of marks, and passes on the parts that are not empty. */
     void forEachPart(int start, int end, PartConsumer action) {
         SortedTree<Boundary, MarkStack> segments = index.segments();
@@ -56,6 +60,8 @@ record MarkRanges(Order order, MarkIndex index) {
             if (next > done) {
                 action.accept(done, next, stackBefore(rank));
                 done = next;
+            } else if (order.isRemoved(segments.keyAt(rank).placedIn(order).place())) {
+                rank = countBefore(done) - 1; // skips the marks of removed text
             }
         }
     }
@@ -91,18 +97,6 @@ record MarkRanges(Order order, MarkIndex index) {
         }
         Place last = segments.keyAt(rank - 1).placedIn(order).place();
         return order.isRemoved(last) && order.indexOf(last) == character;
-    }
-
-    /** Passes on the writes that begin or end in a range, at the visible characters beside it, or at the removed ones between. */
-    void forEachEndNear(int start, int end, Consumer<MarkWrite> action) {
-        SortedTree<Boundary, MarkStack> segments = index.segments();
-        int from = start == 0 ? 0 : new Point(order.at(start - 1), Side.END_BEFORE).countBefore(segments, order);
-        int to = end == order.length()
-                ? segments.size()
-                : new Point(order.at(end), Side.END_AFTER).countUpTo(segments, order);
-        for (int rank = from; rank < to; rank++) {
-            index.forEachAt(segments.keyAt(rank), action);
-        }
     }
 
     /** Returns the keys of the marks that a new one hides completely. Its ends must be in the text. */

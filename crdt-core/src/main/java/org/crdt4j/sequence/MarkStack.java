@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.crdt4j.internal.SortedTree;
 
 /**
@@ -32,6 +33,10 @@ record MarkStack(SortedTree<String, SortedTree<MarkWrite, MarkWrite>> byName) {
         SortedTree<String, SortedTree<MarkWrite, MarkWrite>> changed =
                 writes.isEmpty() ? byName.without(name) : byName.with(name, writes);
         return changed.isEmpty() ? EMPTY : new MarkStack(changed);
+    }
+
+    void forEach(Consumer<MarkWrite> action) {
+        byName.forEach((name, writes) -> writes.forEach((same, write) -> action.accept(write)));
     }
 
     /** Returns the latest mark of each name, unless it is a removal. */

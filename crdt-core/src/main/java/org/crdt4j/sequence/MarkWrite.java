@@ -2,6 +2,8 @@
 package org.crdt4j.sequence;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
@@ -30,6 +32,19 @@ record MarkWrite(String key, Dot dot, HybridTimestamp time, Mark mark) implement
             }
         }
         return all;
+    }
+
+    /** Returns the last write under each of some keys, ascending. Marks that are written again in this order keep their ranking. */
+    static List<MarkWrite> lastUnder(Collection<String> keys, RichStore store) {
+        List<MarkWrite> writes = new ArrayList<>();
+        for (String key : keys) {
+            List<MarkWrite> concurrent = under(key, store.marks().get(key));
+            if (!concurrent.isEmpty()) {
+                writes.add(concurrent.get(concurrent.size() - 1));
+            }
+        }
+        Collections.sort(writes);
+        return writes;
     }
 
     /* two keys have the same dot only if a faulty replica has sent them */

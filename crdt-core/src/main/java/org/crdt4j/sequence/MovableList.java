@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * likewise of concurrent sets; a concurrent set and move both take effect. A move or set wins over a concurrent removal. Concurrent inserts
  * at one position are all kept, and the items that one replica adds in a row are not interleaved with others. The
  * items of two separated groups of replicas that each append in turns may be. An undo restores the
- * positions and values of its items, and keeps the moves, sets and removals that other users have made since.
+ * positions and values of its items, and keeps the moves, sets and removals that other users have made since; an added item that others
+ * have moved or set stays.
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps. A query or a change takes O(log n).
  * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after many inserts
@@ -168,7 +169,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         String key = items().key(index);
         admit(value);
         Item<E> before = item(key);
-        HybridTimestamp time = replicaContext().nextTimestamp(before.value().time());
+        HybridTimestamp time = timeAfter(before.value());
         return write(key, replicaContext().nextDot(), new Item<>(new Stamped<>(time, value), before.place()));
     }
 
@@ -188,10 +189,15 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         }
         String key = items().key(from);
         Item<E> before = item(key);
-        HybridTimestamp time = replicaContext().nextTimestamp(before.place().time());
+        HybridTimestamp time = timeAfter(before.place());
         Dot event = replicaContext().nextDot();
         Stamped<Position> place = new Stamped<>(time, placeAt(from < to ? to + 1 : to, event));
         return write(key, event, new Item<>(before.value(), place));
+    }
+
+    /* Skips the time that an undo of the earlier write takes, so that this write wins over a concurrent one. */
+    private HybridTimestamp timeAfter(Stamped<?> earlier) {
+        return replicaContext().nextTimestamp(ItemChange.timeOfUndo(earlier));
     }
 
     /** Returns whether an item has been set or moved since it was added. */
@@ -242,7 +248,11 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         }
     }
 
-    /** Moves the items that have another position in the changed copy, and sets those that have another value. */
+    /**
+     * Moves the items that have another position in the changed copy, and sets those that are reworded: the new value takes the place of the
+     * old one and keeps the words of its {@code toString} that tell it from its neighbours. Any other value is a new item, so that it cannot
+     * overwrite a concurrent set.
+     */
     @Override
     public Causal<DotMap<String, DotFun<Item<E>>>> edit(List<? extends E> before, List<? extends E> after) {
         after.forEach(this::admit);
@@ -252,20 +262,21 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     /* a history belongs to one list, so its items have the value type of this list */
     @Override
     @SuppressWarnings("unchecked")
-    Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
+    @Nullable
+    Renaming revert(Step.Change change, Reversal reversal) {
         if (!(change instanceof ItemChange<?> known)) {
             throw Step.foreign();
         }
-        record(reverse, () -> revert((ItemChange<E>) known));
+        record(reversal.reverse, () -> revert((ItemChange<E>) known));
         return null;
     }
 
     private void revert(ItemChange<E> change) {
-        Item<E> now = Item.ofAny(store().get(change.key()));
-        if (now != null && change.before() == null) {
+        DotFun<Item<E>> writes = store().get(change.key());
+        if (change.isUntouchedAddition(writes)) {
             remove(change.key());
         } else {
-            Item<E> reverted = change.reverted(now, replicaContext());
+            Item<E> reverted = change.reverted(writes);
             if (reverted != null) {
                 write(change.key(), replicaContext().nextDot(), reverted);
             }

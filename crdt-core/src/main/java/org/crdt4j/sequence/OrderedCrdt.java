@@ -59,7 +59,7 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         }
         Step step = step();
         if (step != null) {
-            step.inserted(order, index, self, first, units);
+            step.add(Inserted.at(order, index, self, first, units));
         }
         report(index, 0, units);
         return delta;
@@ -71,7 +71,7 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         }
         Step step = step();
         if (step != null) {
-            step.removing(order(), from, to);
+            step.add(Removed.from(order(), from, to));
         }
         long event = replicaContext().nextEvent();
         SequenceStore changed = store().editable(owner());
@@ -150,12 +150,12 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
 
     /** Reverts a change that was made in this object or in another copy of it. */
     @Override
-    final Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
+    final @Nullable Renaming revert(Step.Change change, Reversal reversal) {
         if (!(change instanceof Step.Spliced spliced)) {
             throw Step.foreign();
         }
-        AtomicReference<Names.@Nullable Renaming> renaming = new AtomicReference<>();
-        record(reverse, () -> renaming.set(spliced.revert(this, reverse)));
+        AtomicReference<@Nullable Renaming> renaming = new AtomicReference<>();
+        record(reversal.reverse, () -> renaming.set(spliced.revert(this, reversal)));
         return renaming.get();
     }
 

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -128,7 +124,14 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         Text child = child();
         Step step = step();
         int recorded = step == null ? 0 : step.size();
-        Causal<SequenceStore> delta = child.inOneDelta(() -> child.record(step, () -> edits.accept(child)));
+        Causal<SequenceStore> delta = null;
+        try {
+            delta = child.inOneDelta(() -> child.record(step, () -> edits.accept(child)));
+        } finally {
+            if (delta == null && step != null) {
+                step.truncate(recorded); // the child is discarded
+            }
+        }
         if (delta.isBottom()) {
             return nothing();
         }
@@ -299,14 +302,12 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     private Causal<RichStore> replace(Map<String, DotFun<Stamped<Mark>>> touched) {
         RichStore before = store();
         MutableCausalContext context = new MutableCausalContext();
-        Map<String, DotFun<Stamped<Mark>>> replaced = new HashMap<>();
         DotMap<String, DotFun<Stamped<Mark>>> marks = before.marks();
         Owner editor = new Owner(); // the index and the report need the old marks unchanged
         for (Map.Entry<String, DotFun<Stamped<Mark>>> entry : touched.entrySet()) {
             DotFun<Stamped<Mark>> old = before.marks().get(entry.getKey());
             if (old != null) {
                 old.forEachDot(context::add);
-                replaced.put(entry.getKey(), old);
             }
             entry.getValue().forEachDot(context::add);
         }
@@ -315,7 +316,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         }
         Step step = step();
         if (step != null) {
-            step.add(new MarkChange(replaced, touched).with(mark -> MarkEnds.atVisible(mark, order())));
+            step.add(MarkChange.of(touched, before));
         }
         return committed(
                 before,
@@ -325,42 +326,28 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     }
 
     @Override
-    Names.@Nullable Renaming revert(Step.Change change, Step reverse) {
-        AtomicReference<Names.@Nullable Renaming> renaming = new AtomicReference<>();
+    @Nullable
+    Renaming revert(Step.Change change, Reversal reversal) {
+        AtomicReference<@Nullable Renaming> renaming = new AtomicReference<>();
         if (change instanceof MarkChange marks) {
-            Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store(), replicaContext());
+            Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store(), replicaContext(), reversal);
             if (!reverted.isEmpty()) {
-                record(reverse, () -> replace(reverted));
+                record(reversal.reverse, () -> replace(reverted));
             }
         } else if (change instanceof MarkEnds ends) {
-            moveMarks(ends.marks().keySet(), (key, mark) -> ends.marks().getOrDefault(key, mark));
+            reversal.ends.putAll(ends.marks());
         } else {
-            record(reverse, () -> edit(text -> renaming.set(text.revert(change, reverse))));
+            record(reversal.reverse, () -> edit(text -> renaming.set(text.revert(change, reversal))));
         }
-        Names.Renaming renamed = renaming.get();
-        if (renamed != null) {
-            moveMarks(MarkIndex.of(store()).keysAt(renamed.old()), (key, mark) -> mark.renamed(renamed));
-        }
-        return renamed;
+        return renaming.get();
     }
 
-    /* Gives marks other ends. They keep their keys and times, so earlier steps still find them, and later marks still win. */
-    private void moveMarks(Collection<String> keys, BiFunction<String, Mark, Mark> move) {
-        Set<MarkWrite> writes = new TreeSet<>(); // in this order, marks with equal times keep their ranking
-        for (String key : keys) {
-            List<MarkWrite> concurrent = MarkWrite.under(key, store().marks().get(key));
-            if (!concurrent.isEmpty()) {
-                writes.add(concurrent.get(concurrent.size() - 1));
-            }
+    @Override
+    void complete(Reversal reversal) {
+        if (reversal.own.isEmpty() || store().marks().isEmpty()) {
+            return;
         }
-        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
-        for (MarkWrite write : writes) {
-            Mark mark = move.apply(write.key(), write.mark());
-            if (!mark.equals(write.mark()) && MarkEnds.canPlace(mark, order())) {
-                Stamped<Mark> placed = new Stamped<>(write.time(), MarkEnds.atVisible(mark, order()));
-                moved.put(write.key(), DotFun.of(replicaContext().nextDot(), placed));
-            }
-        }
+        Map<String, DotFun<Stamped<Mark>>> moved = new MarkRestoration(store(), reversal).writes(replicaContext());
         if (!moved.isEmpty()) {
             record(null, () -> replace(moved));
         }

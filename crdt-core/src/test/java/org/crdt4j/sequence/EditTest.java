@@ -149,6 +149,37 @@ class EditTest {
         assertEquals(odd, one.value());
     }
 
+    /* The last column has, for each new value, the index of the item that it is. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            milk; eggs; tea           | 12 eggs; tea              | 1 2
+            milk; tea                 | beer; tea                 | -1 1
+            tomatos; tea              | Tomatoes; tea             | 0 1
+            milk; milk bread          | oat milk; milk bread      | 0 1
+            call Ann; call Bob        | call Eve; call Bob        | -1 1
+            call Ann; call Bob        | call Bob today            | 1
+            salt; pepper              | salt and pepper           | -1
+            red wine                  | red cabbage; wine vinegar | -1 -1
+            Job[name=wash, done=no]; Job[name=dry, done=no] | Job[name=wash, done=yes]; Job[name=dry, done=no] | 0 1
+            Job[name=wash, done=no]; Job[name=dry, done=no] | Job[name=iron, done=no]; Job[name=dry, done=no]  | -1 1
+            """)
+    void newValue_isAnItemOnlyIfItClearlyRewordsIt(String before, String after, String sources) {
+        List<String> copy = List.of(before.split("; "));
+        MovableList<String> list = new MovableList<>(context(1));
+        list.addAll(0, copy);
+        List<String> keys =
+                IntStream.range(0, copy.size()).mapToObj(list.items()::key).toList();
+
+        list.edit(copy, List.of(after.split("; ")));
+
+        assertEquals(List.of(after.split("; ")), list.value());
+        assertEquals(
+                List.of(sources.split(" ")),
+                IntStream.range(0, list.size())
+                        .mapToObj(index -> "" + keys.indexOf(list.items().key(index)))
+                        .toList());
+    }
+
     /* The copy is "a b c d". The second column is what another user has done since. */
     @ParameterizedTest
     @CsvSource({

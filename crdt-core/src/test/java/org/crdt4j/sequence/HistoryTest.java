@@ -21,10 +21,14 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.TextChange;
+import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedList;
 import org.crdt4j.replica.ReplicatedText;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryTest {
 
@@ -99,6 +103,153 @@ class HistoryTest {
         assertTrue(mine.redo());
         assertEquals("two three", theirs.toString());
         assertEquals(mine.toString(), theirs.toString());
+    }
+
+    private void sync() {
+        other.receiveAll(replica.deltasSince(other.version()));
+        replica.receiveAll(other.deltasSince(replica.version()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void textTypedIntoADeletion_isBetweenItsNeighboursAgain(boolean compacts) {
+        mine.append("from 9 to 5");
+        sync();
+        mine.delete(2, 11);
+        theirs.insert(10, "1");
+        theirs.insert(5, "1");
+        sync();
+        if (compacts) {
+            replica.compact(List.of(replica.version(), other.version()));
+        }
+
+        assertTrue(mine.undo());
+        assertEquals("from 19 to 15", mine.toString());
+        assertTrue(mine.redo());
+        assertEquals("fr11", mine.toString());
+    }
+
+    @Test
+    void textTypedBesideAReplacement_isBesideWhatItReplaced() {
+        link();
+        mine.append("a cat sat");
+        mine.replace(2, 5, "dog");
+        theirs.insert(5, ")");
+        theirs.insert(2, "(");
+
+        assertTrue(mine.undo());
+
+        assertEquals("a (cat) sat", theirs.toString());
+    }
+
+    @Test
+    void failedUpdateOfAMapWithoutAReplica_usesNoStep() {
+        var pages = ObservedRemoveMap.<String, Text, SequenceStore, TextChange>of(Text.type())
+                .create(ReplicaContext.of(ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH)));
+        History history = new History();
+        pages.update("home", text -> text.recordIn(history, () -> text.append("draft")));
+
+        assertThrows(
+                IndexOutOfBoundsException.class,
+                () -> pages.update("home", text -> {
+                    text.undo(history);
+                    text.delete(0, 1);
+                }));
+
+        assertTrue(history.canUndo());
+        assertFalse(history.canRedo());
+    }
+
+    @Test
+    void failedEditOfARichText_leavesNoStep() {
+        RichText text = new RichText(ReplicaContext.of(ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH)));
+        History history = new History();
+
+        assertThrows(
+                IndexOutOfBoundsException.class,
+                () -> text.recordIn(
+                        history,
+                        () -> text.edit(plain -> {
+                            plain.append("lost");
+                            plain.delete(0, 5);
+                        })));
+
+        assertFalse(history.canUndo());
+    }
+
+    @Test
+    void historyOfAnotherKindOfObject_isRefusedAndKeepsItsStep() {
+        Text text = text(1);
+        History history = new History();
+        text.recordIn(history, () -> text.append("kept"));
+        var list = new MovableList<String>(ReplicaContext.of(ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH)));
+
+        assertThrows(IllegalArgumentException.class, () -> list.undo(history));
+
+        text.undo(history);
+        assertEquals("", text.value());
+    }
+
+    @Test
+    void oldStep_followsItsTextThroughManyUndos() {
+        mine.append("one two");
+        for (int round = 0; round < 1_100; round++) {
+            mine.delete(2, 5);
+            mine.undo();
+        }
+
+        assertTrue(mine.undo());
+        assertEquals("", mine.toString());
+    }
+
+    @Test
+    void heldBackspace_isOneStepAndAllocatesInProportion() {
+        long few = allocatedByBackspaces(500);
+        long many = allocatedByBackspaces(8_000);
+
+        assertTrue(many < 2 * 16 * few, few + " bytes for 500 keys, " + many + " for 8,000");
+    }
+
+    private static long allocatedByBackspaces(int keys) {
+        Text text = text(1);
+        String original = "0123456789".repeat(keys / 10);
+        text.append(original);
+        History history = new History();
+        long allocated = allocatedBy(() -> {
+            for (int left = keys; left > 0; left--) {
+                text.recordIn(history, () -> text.delete(text.length() - 1, text.length()));
+            }
+        });
+        text.undo(history);
+        assertEquals(original, text.value());
+        return allocated;
+    }
+
+    @Test
+    void deletionBesideDeletedMarks_doesNotPayForThem() {
+        long few = allocatedBesideDeletedMarks(50);
+        long many = allocatedBesideDeletedMarks(800);
+
+        assertTrue(many < 3 * few, few + " bytes beside 50 marks, " + many + " beside 800");
+    }
+
+    private static long allocatedBesideDeletedMarks(int marks) {
+        RichText text = new RichText(ReplicaContext.of(ReplicaId.of(1), new HybridClock(() -> Instant.EPOCH)));
+        text.append("head" + "ab ".repeat(marks) + "tail");
+        for (int mark = 0; mark < marks; mark++) {
+            text.markExactly(4 + 3 * mark, 6 + 3 * mark, "link", mark);
+        }
+        text.delete(4, 4 + 3 * marks);
+        History history = new History();
+        text.recordIn(history, () -> text.delete(3, 4));
+        return allocatedBy(() -> text.recordIn(history, () -> text.delete(2, 3)));
+    }
+
+    private static long allocatedBy(Runnable work) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test
@@ -281,10 +432,7 @@ class HistoryTest {
                 text.replace(10 * place + 4, 10 * place + 8, "bird");
             }
         });
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        text.undo(history);
-        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        long allocated = allocatedBy(() -> text.undo(history));
         assertEquals(original, text.value());
         return allocated;
     }

@@ -75,6 +75,23 @@ class MovableListHistoryTest {
     }
 
     @Test
+    void undoOfASet_losesAgainstAConcurrentSet_andNotAgainstAConcurrentMove() {
+        mine.addAll(List.of("a", "b"));
+        mine.update(list -> {
+            list.set(0, "A");
+            list.set(1, "B");
+        });
+        other.receiveAll(replica.deltasSince(other.version()));
+        theirs.set(0, "theirs");
+        theirs.move(1, 0);
+
+        mine.undo();
+
+        replica.receiveAll(other.deltasSince(replica.version()));
+        assertEquals(List.of("b", "theirs"), mine.snapshot());
+    }
+
+    @Test
     void removalThatTwoHaveMadeAndUndone_bringsTheItemBackOnce() {
         mine.addAll(List.of("a", "b"));
         other.receiveAll(replica.deltasSince(other.version()));

@@ -3,7 +3,9 @@ package org.crdt4j.replica.store;
 
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.internal.RollbackActions;
 import org.crdt4j.replica.message.Message;
+import org.jspecify.annotations.Nullable;
 
 /** The identity of a replica, and the numbers that it gives to its events and answers. Guarded by the replica's lock, except for {@link #id}. */
 public final class LocalIdentity {
@@ -15,6 +17,9 @@ public final class LocalIdentity {
     private long openings;
     private long answersMade;
     private boolean updating;
+
+    /* null outside a transaction */
+    private @Nullable RollbackActions transaction;
 
     LocalIdentity(ReplicaId id) {
         this.id = id;
@@ -58,6 +63,27 @@ public final class LocalIdentity {
         lastEvent = Math.addExact(lastEvent, count);
         objectClock.fill(id, lastEvent);
         return lastEvent - count + 1;
+    }
+
+    /** Begins to collect the actions that run if a transaction fails. */
+    public void beginTransaction() {
+        transaction = new RollbackActions();
+    }
+
+    /** Ends a transaction; if it has failed, runs its actions. */
+    public void endTransaction(boolean hasFailed) {
+        RollbackActions actions = transaction;
+        transaction = null;
+        if (hasFailed && actions != null) {
+            actions.rollBack();
+        }
+    }
+
+    /** Registers an action with the current transaction, if there is one. */
+    void onRollback(Runnable action) {
+        if (transaction != null) {
+            transaction.onRollback(action);
+        }
     }
 
     /** Releases event numbers that were never published. */

@@ -7,11 +7,12 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Tentative;
 import org.crdt4j.replica.message.BatchLimits;
 import org.jspecify.annotations.Nullable;
 
 /** The context of one object: its dots are the replica's events, and all events that the replica has received count as seen. */
-public class ObjectContext implements ReplicaContext {
+public class ObjectContext implements ReplicaContext, Tentative {
 
     /* An object's clock is dropped with it, and a recreated object gets a new one. That clock is correct but incomplete: it covers the removing
      * events but not the removed ones, which could arrive late and count as new. The replica that dropped the object is safe, since its version
@@ -80,6 +81,11 @@ public class ObjectContext implements ReplicaContext {
     @Override
     public void admit(Object value) {
         state.valueChecks().check(value);
+    }
+
+    @Override
+    public void onRollback(Runnable action) {
+        state.identity().onRollback(action);
     }
 
     @Override

@@ -379,12 +379,15 @@ public final class Updates {
         long eventBefore = state.identity().lastEvent();
         boolean made = false;
         boolean isApplied = false;
+        boolean isEmpty = false;
+        state.identity().beginTransaction();
         replicaLock.setBusy(true);
         listeners.changesAreLocal(true);
         try {
             changes.accept(draft);
             List<Part<?, ?, ?>> parts = parts(draft, eventBefore);
-            if (!parts.isEmpty()) {
+            isEmpty = parts.isEmpty();
+            if (!isEmpty) {
                 Announcement push = new Announcement(message(parts, eventBefore));
                 journal.append(push);
                 made = true;
@@ -394,6 +397,7 @@ public final class Updates {
                 commit(eventBefore + 1, push.event, push);
             }
         } finally {
+            state.identity().endTransaction(!made && !isEmpty);
             if (!made) {
                 state.identity().forgetEventsAfter(eventBefore);
             }

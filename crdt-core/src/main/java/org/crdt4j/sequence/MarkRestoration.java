@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.sequence;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.Stamped;
+import org.crdt4j.crdt.ReplicaContext;
+
+/**
+ * Moves the ends of marks after an undo, so that restored characters have the marks of their originals and all others keep theirs. The marks
+ * keep their keys and times, so earlier steps still find them, and later marks still win.
+ */
+final class MarkRestoration {
+
+    /* A copy may lie on either side of the tombstones around it, so ranges are determined as if it were in the place of its original. A mark
+     * can only be written with ends at visible characters. The history remembers its original ends, for the undos that restore more of it. */
+
+    private final RichStore store;
+    private final Order order;
+    private final Reversal reversal;
+    private boolean lacksTombstones;
+
+    MarkRestoration(RichStore store, Reversal reversal) {
+        this.store = store;
+        this.order = store.text().order();
+        this.reversal = reversal;
+    }
+
+    /** Returns the writes by key. */
+    Map<String, DotFun<Stamped<Mark>>> writes(ReplicaContext context) {
+        Map<String, DotFun<Stamped<Mark>>> writes = new HashMap<>();
+        for (MarkWrite write : MarkWrite.lastUnder(affectedKeys(), store)) {
+            Mark mark = MarkEnds.canPlace(write.mark(), order) ? placed(write) : null;
+            if (mark != null && !mark.equals(MarkEnds.atVisible(write.mark(), order))) {
+                reversal.moved(write.key(), write.mark(), mark);
+                writes.put(write.key(), DotFun.of(context.nextDot(), new Stamped<>(write.time(), mark)));
+            }
+        }
+        return writes;
+    }
+
+    private Set<String> affectedKeys() {
+        MarkRanges ranges = MarkRanges.of(store);
+        Names originals = reversal.own.old();
+        Set<String> keys = new HashSet<>(ranges.index().keysAt(originals));
+        keys.addAll(reversal.since.movedMarks());
+        keys.addAll(reversal.ends.keySet());
+        Names.RunConsumer covering = (first, count) -> {
+            if (first != null) {
+                ranges.at(first).forEach(write -> keys.add(write.key()));
+            }
+        };
+        originals.forEachRun(order, covering);
+        originals.forEachRun(order, (first, count) -> lacksTombstones |= first == null);
+        reversal.own.of(originals).forEachRun(order, covering);
+        return keys;
+    }
+
+    private Mark placed(MarkWrite write) {
+        Mark original = reversal.since.original(write.key(), write.mark());
+        MarkEnds.Ends recorded = reversal.ends.get(write.key());
+        /* The recorded ends are coarser, so they serve only where the tombstones are dropped or another replica has moved the mark. */
+        boolean isMovedByOthers = recorded != null
+                && !recorded.write().equals(write.dot())
+                && !reversal.since.hasMoved(write.key(), write.mark());
+        Mark meant = recorded != null && (isMovedByOthers || lacksTombstones)
+                ? recorded.mark()
+                : original.renamed(reversal.since);
+        Boundary end = Boundary.endOf(meant);
+        int oldFrom = write.mark().startIn(order);
+        int oldTo = write.mark().endIn(order);
+        int from = indexOf(Boundary.startOf(meant), oldFrom);
+        int to = end == null ? order.length() : indexOf(end, oldTo);
+        /* After a compaction, a copy may have got on the wrong side of other characters. These keep the mark. */
+        if (oldFrom < oldTo && !isRestored(oldFrom)) {
+            from = Math.min(from, oldFrom);
+            to = Math.max(to, isRestored(oldTo - 1) ? oldFrom + 1 : oldTo);
+        }
+        return MarkEnds.between(meant, from, to, order);
+    }
+
+    private boolean isRestored(int index) {
+        return reversal.own.isCopy(Cursors.nameAt(order, index));
+    }
+
+    private int indexOf(Boundary boundary, int ifDropped) {
+        Boundary.Point point = boundary.in(order);
+        if (point == null) {
+            return ifDropped;
+        }
+        return order.isRemoved(point.place())
+                ? reversal.indexOf(point.place(), order, 0, order.length())
+                : point.index(order);
+    }
+}
