@@ -167,6 +167,14 @@ public final class Codec {
         return orders;
     }
 
+    /** {@return the layouts of the registered records and plain classes, ordered by id} */
+    public List<ClassLayout> layouts() {
+        return classes.registered().stream()
+                .sorted(Comparator.comparingInt(KnownClass::id))
+                .flatMap(known -> known.layout().stream())
+                .toList();
+    }
+
     /**
      * Encodes a value.
      *

@@ -4,6 +4,7 @@ package org.crdt4j.codec;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A registered class of the application, with the format of its instances. */
@@ -17,6 +18,11 @@ sealed interface KnownClass extends ValueFormat<Object> permits EnumClass, Recor
 
     /** Describes the stored form: names and types, in order. */
     String describe();
+
+    /** Returns the positions of its parts; empty if they are not stored by position. */
+    default Optional<ClassLayout> layout() {
+        return Optional.empty();
+    }
 
     /** Determines the format of a class. */
     static KnownClass of(Class<?> type, int id, @Nullable ClassHistory history) {

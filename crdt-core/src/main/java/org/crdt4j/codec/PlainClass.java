@@ -4,6 +4,7 @@ package org.crdt4j.codec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.crdt4j.codec.kryo.PlainObjects;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,11 @@ record PlainClass(int id, Class<?> type, PlainObjects objects, List<String> firs
     @Override
     public String describe() {
         return "class " + type.getSimpleName() + "(" + objects.describe() + ")";
+    }
+
+    @Override
+    public Optional<ClassLayout> layout() {
+        return Optional.of(new ClassLayout(id, type.getSimpleName(), false, firstNames, objects.fieldNames()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.crdt4j.codec.Remainders.Remainder;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,17 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
     public String describe() {
         return "record " + type.getSimpleName()
                 + places.stream().map(RecordPlace::describe).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    @Override
+    public Optional<ClassLayout> layout() {
+        List<ClassHistory.Part> parts = places.stream().map(RecordPlace::part).toList();
+        return Optional.of(new ClassLayout(
+                id,
+                type.getSimpleName(),
+                true,
+                parts.stream().map(ClassHistory.Part::first).toList(),
+                parts.stream().map(ClassHistory.Part::name).toList()));
     }
 
     @Override

@@ -58,6 +58,10 @@ final class RecordPlace {
         }
     }
 
+    Part part() {
+        return part;
+    }
+
     String describe() {
         return accessor == null
                 ? part.fate() == Fate.REMOVED ? "removed " + part.name() : "dropped " + part.name()

@@ -44,6 +44,7 @@ import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Introductions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
 import org.crdt4j.replica.unreadable.KnownTypes;
@@ -89,6 +90,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Waiters waiters;
     private final Listeners listeners;
     private final Replies replies;
+    private final Introductions introductions;
     private final Updates updates;
     private final Upkeep upkeep;
     final LiveObjects objects;
@@ -144,13 +146,21 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         explanations = new Explanations(settings, state.received(), state.history());
         reconciliation =
                 new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
+        introductions = new Introductions(name, state.identity(), state.received(), state.counters(), replies);
         synchronizer = new Synchronizer(
-                state, replies, assemblies, unreadable, new ReuseCheck(state, unconfirmed, replies), reconciliation);
+                state,
+                replies,
+                introductions,
+                assemblies,
+                unreadable,
+                new ReuseCheck(state, unconfirmed, replies),
+                reconciliation);
         decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
         reception = new Reception(
                 state.visibility(),
                 state.counters(),
                 synchronizer,
+                introductions,
                 replies,
                 journal,
                 listeners,
@@ -298,7 +308,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(
                 () -> {
                     upkeep.beforeDigest();
-                    return replies.opening();
+                    return introductions.opening();
                 },
                 true);
     }
@@ -319,6 +329,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public List<Reaction> receiveAll(List<byte[]> messages) {
         List<Incoming> opened = decoder.decodeAll(messages);
         return replicaLock.changing(() -> reception.receiveAll(opened), true);
+    }
+
+    @Override
+    public byte[] capabilities() {
+        synchronized (lock) {
+            return introductions.announce();
+        }
     }
 
     @Override

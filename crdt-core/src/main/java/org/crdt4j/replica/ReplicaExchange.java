@@ -76,6 +76,17 @@ public sealed interface ReplicaExchange permits Replica {
     Subscription onLocalEvent(Consumer<? super LocalEvent> sink);
 
     /**
+     * Returns a message that announces what this replica understands, including the order of the fields of its registered classes. If the
+     * peer would read one of them wrongly, its {@link Reaction#refusals} name the class; send it no data then.
+     *
+     * <p>Replicas that exchange {@linkplain Replica#digest digests} do this by themselves, and so does a GossipNode. Call it only if you send
+     * the message to each new peer before any data. Replicas of 0.1.0 and 0.2.0 refuse it.
+     *
+     * @return the message for the {@link Replica#receive} of a peer
+     */
+    byte[] capabilities();
+
+    /**
      * Returns a message with which a peer compares its values with those here. A {@linkplain Replica#digest digest} compares only which events
      * are visible, so it misses an event number that was used for two different changes. Each call reads the next 20,000 elements or so; a
      * GossipNode sends one with every 16th digest while nothing changes. A difference is {@linkplain #onDivergence reported and repaired}.

@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What two replicas send each other until both have seen the same. */
 public final class Conversation {
     private static final int MANY = 10_000;
+    private static final int FIRST_DIGESTS = 16;
 
     private Conversation() {}
 
@@ -20,6 +23,11 @@ public final class Conversation {
      */
     public static List<byte[]> between(AnyReplica one, AnyReplica other) {
         return between(one.digest(), one::receive, other.digest(), other::receive);
+    }
+
+    /** Returns a digest in the steady state: the first ones of a replica with registered classes also ask for capabilities. */
+    public static byte[] steady(Supplier<byte[]> digests) {
+        return Stream.generate(digests).skip(FIRST_DIGESTS).findFirst().orElseThrow();
     }
 
     static List<byte[]> between(

@@ -145,7 +145,8 @@ public final class MixedCluster {
         for (AnyWorker other : others) {
             assertEquals(old.version(), other.version(), "versions, " + where);
             assertEach(values, other.values(), "value", where);
-            assertArrayEquals(old.digest(), other.digest(), "digests, " + where);
+            assertArrayEquals(
+                    Conversation.steady(old::digest), Conversation.steady(other::digest), "digests, " + where);
         }
     }
 

@@ -75,6 +75,6 @@ final class CatchUpOfAReleaseTest {
         assertEquals(today.version().toText(), old.version());
         assertEquals(String.valueOf(-orders), old.counter("stock"));
         assertEquals("{customer=ann}", old.map("order/99"));
-        assertEquals(List.of(), old.receive(today.digest()), "the fingerprints are equal");
+        assertEquals(List.of(), old.receive(Conversation.steady(today::digest)), "the fingerprints are equal");
     }
 }

@@ -100,7 +100,7 @@ final class OldAndNewReplicasTest {
         Conversation.between(old, today);
         Replica auditor = EveryType.replica("auditor").open();
         old.everything().forEach(auditor::receive);
-        assertEquals(List.of(), today.receive(auditor.digest()), "the versions are equal");
+        assertEquals(List.of(), today.receive(Conversation.steady(auditor::digest)), "the versions are equal");
         byte[] audit = auditor.audit().orElseThrow();
         assertEquals(List.of(), old.receive(audit));
         assertEquals(List.of(), today.receive(audit));

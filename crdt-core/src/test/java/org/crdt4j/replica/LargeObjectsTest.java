@@ -31,7 +31,6 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpAddWinsSet;
-import org.crdt4j.replica.compat.ProtocolLevel;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.store.SyncRules;
 import org.crdt4j.set.AddWinsSet;
@@ -247,8 +246,8 @@ class LargeObjectsTest {
     void peerOfTheFirstRelease_getsWhatItCanRead_andIsNotToldThatItHasTheRest() {
         SyncRules first = new SyncRules() {
             @Override
-            public long protocolLevel() {
-                return ProtocolLevel.FIRST;
+            public boolean announces() {
+                return false;
             }
         };
         Codec codec =

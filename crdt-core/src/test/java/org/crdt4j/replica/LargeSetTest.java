@@ -2,8 +2,6 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
@@ -13,20 +11,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
-import org.crdt4j.replica.message.DotSummary;
 import org.junit.jupiter.api.Test;
 
 /** A change of a large set costs what the change costs, also after many removals. */
 class LargeSetTest {
 
     private static final int ELEMENTS = Scale.size(100_000);
-    private static final ReplicaId A = ReplicaId.of(1);
-    private static final ReplicaId B = ReplicaId.of(2);
 
     private long bytes;
 
@@ -101,7 +93,7 @@ class LargeSetTest {
     }
 
     @Test
-    void changesThatDoNotFitIntoASummary_areListed() {
+    void manyRemovals_reachAPeer() {
         List<Replica> replicas = grown();
         replicas.get(0)
                 .<Integer>set("large")
@@ -111,47 +103,5 @@ class LargeSetTest {
         assertEquals(
                 replicas.get(0).set("large").snapshot(),
                 replicas.get(1).set("large").snapshot());
-    }
-
-    @Test
-    void summary_tellsWhatIsDifferentOrThatItCannot() {
-        VersionVector seen = VersionVector.of(A, 5_000).with(B, Long.MAX_VALUE);
-        SplittableRandom random = new SplittableRandom(2);
-        int told = 0;
-        for (int round = 0; round < 1_000; round++) {
-            MutableCausalContext mine = new MutableCausalContext();
-            MutableCausalContext theirs = new MutableCausalContext();
-            MutableCausalContext expected = new MutableCausalContext();
-            for (long counter = 1; counter <= 5_100; counter += 1 + random.nextInt(3)) {
-                mine.add(A, counter);
-                theirs.add(A, counter);
-            }
-            for (int difference = random.nextInt(30); difference > 0; difference--) {
-                ReplicaId origin = random.nextBoolean() ? A : B;
-                long counter = origin.equals(A) ? 6_000 + difference : Long.MAX_VALUE - difference;
-                (random.nextBoolean() ? mine : theirs).add(origin, counter);
-                if (seen.covers(origin, counter)) {
-                    expected.add(origin, counter);
-                }
-            }
-            DotSummary summary = DotSummary.of(64, seen, action -> each(mine.snapshot(), action));
-            CausalContext difference = summary.difference(seen, action -> each(theirs.snapshot(), action));
-            if (difference != null) {
-                told++;
-                assertEquals(expected.snapshot(), difference, "round " + round);
-            }
-        }
-        assertTrue(told > 980, "told " + told);
-        DotSummary small = DotSummary.of(4, seen, action -> each(CausalContext.of(A, 1, B, 1), action));
-        assertNotNull(small.difference(seen, action -> action.accept(A, 1)));
-        assertNull(small.difference(seen, action -> each(CausalContext.of(VersionVector.of(A, 100)), action)));
-    }
-
-    private static void each(CausalContext context, org.crdt4j.causality.DotConsumer action) {
-        context.forEachInterval((origin, low, high) -> {
-            for (long counter = low; counter <= high && counter > 0; counter++) {
-                action.accept(origin, counter);
-            }
-        });
     }
 }

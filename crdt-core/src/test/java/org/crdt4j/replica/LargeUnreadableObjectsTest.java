@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import static org.crdt4j.released.Conversation.steady;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -58,11 +59,11 @@ class LargeUnreadableObjectsTest {
         Replica newcomer = open(NEW, Storage.none());
         Talk.among(old, newcomer);
         assertEquals(source.set("large").snapshot(), newcomer.set("large").snapshot());
-        assertArrayEquals(source.digest(), newcomer.digest());
+        assertArrayEquals(steady(source::digest), steady(newcomer::digest));
         old.checkpoint();
         Replica upgraded = reopened(reopened(old, OLD), NEW);
         assertEquals(source.set("large").snapshot(), upgraded.set("large").snapshot());
-        assertArrayEquals(source.digest(), upgraded.digest());
+        assertArrayEquals(steady(source::digest), steady(upgraded::digest));
         upgraded.checkInvariants();
     }
 

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -29,10 +30,11 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.BatchLimits;
-import org.crdt4j.replica.message.DotSummary;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Profile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,7 +64,10 @@ class MessageFormatTest {
                     new AtomicEvents.Event(US, Long.MAX_VALUE, List.of("b", "c", "d"))));
 
     private static final Message.Range COMPARED = new Message.Range(ANSWER, "a", "b", VERSION, 2);
-    private static final DotSummary SUMMARY = DotSummary.of(4, VERSION, dots -> dots.accept(US, Long.MAX_VALUE));
+    private static final Profile PROFILE = new Profile(
+            7,
+            Set.of(Capability.values()),
+            List.of(new ClassLayout(100, "Item", true, List.of("name", "city"), List.of("name", "town"))));
 
     /** Each kind of message, as ordinary and as extreme as it can be. */
     static List<Message> samples() {
@@ -72,9 +77,8 @@ class MessageFormatTest {
                 new Message.Check(new Fingerprint(-1, Long.MAX_VALUE)),
                 new Message.Pull(VERSION, false),
                 new Message.Pull(VersionVector.empty(), true),
-                new Message.Pull(VERSION, false, true),
-                new Message.Pull(VERSION, false, false, CausalContext.empty()),
-                new Message.Pull(VERSION, true, true, CONTEXT),
+                new Message.Pull(VERSION, false, CausalContext.empty()),
+                new Message.Pull(VERSION, true, CONTEXT),
                 new Message.Events(List.of(new Message.Push(EU, 1, 1, 0, BARE))),
                 new Message.Events(List.of(
                         new Message.AtomicPush(
@@ -84,7 +88,9 @@ class MessageFormatTest {
                 new Message.RangePull(COMPARED),
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE)),
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE, ROW), LINKS),
-                new Message.Rows(ANSWER, 0, VERSION, List.of(ROW, BARE.with(SUMMARY)), LINKS),
+                new Message.SummarisedRows(ANSWER, 3),
+                new Message.Capabilities(US, Long.MAX_VALUE, PROFILE, true, new byte[] {1, 2}),
+                new Message.Capabilities(EU, 0, new Profile(0, Set.of(), List.of()), false, null),
                 new Message.Rows(ANSWER, 0, VERSION, List.of(ROW, BARE)),
                 new Message.Rows(new Message.AnswerId(US, 0), Integer.MAX_VALUE, FLOOR, List.of()),
                 new Message.Advance(ANSWER, 0, VersionVector.empty(), VERSION),
@@ -123,9 +129,7 @@ class MessageFormatTest {
 
     /* messages are compared part by part, for a row is equal to itself only */
     private static Object parts(Object part) {
-        if (part instanceof DotSummary summary) {
-            return summary.toString();
-        } else if (part instanceof byte[] bytes) {
+        if (part instanceof byte[] bytes) {
             return ByteBuffer.wrap(bytes);
         } else if (part instanceof List<?> list) {
             return list.stream().map(MessageFormatTest::parts).toList();
@@ -218,7 +222,7 @@ class MessageFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 25, 26, 127, 128, (1L << 32) + 1, Long.MAX_VALUE})
+    @ValueSource(longs = {0, 100, 127, 128, (1L << 32) + 1, Long.MAX_VALUE})
     void unknownKind_isCorrupt(long kind) {
         assertCorrupt("unknown kind " + kind, out -> out.writeCount(kind));
     }
@@ -447,7 +451,7 @@ class MessageFormatTest {
         messages.add(eu.digest());
         messages.add(Talk.encode(new Message.Pull(us.version(), false)));
         messages.addAll(Talk.answer(eu, us));
-        byte[] forEvents = Talk.encode(new Message.Pull(us.version(), false, false, CausalContext.empty()));
+        byte[] forEvents = Talk.encode(new Message.Pull(us.version(), false, CausalContext.empty()));
         messages.add(forEvents);
         messages.addAll(Talk.replies(eu, forEvents));
         List<byte[]> scan = Talk.replies(eu, Talk.encode(new Message.Pull(us.version(), true)));
@@ -459,6 +463,8 @@ class MessageFormatTest {
             }
         }
         messages.add(Talk.encode(new Message.Outline(ANSWER, us.version(), 1_000)));
+        messages.add(Talk.encode(new Message.SummarisedRows(ANSWER, 0)));
+        messages.add(Talk.encode(new Message.Capabilities(EU, 1, PROFILE, true, messages.get(0))));
         messages.add(Talk.encode(new Message.Check(Fingerprint.ZERO)));
         messages.add(Talk.encode(new Message.Again(ANSWER, List.of(0, 1))));
         Replica large = Replica.builder("large")

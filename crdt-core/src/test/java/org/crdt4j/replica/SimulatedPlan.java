@@ -33,12 +33,7 @@ record SimulatedPlan(
                 random.nextBoolean(),
                 random.nextInt(4) == 0,
                 reusesIdentity,
-                new BatchLimits(
-                                1 + random.nextInt(200),
-                                1 + random.nextInt(3),
-                                random.nextInt(5),
-                                BatchLimits.STANDARD.listedRuns(),
-                                random.nextInt(5))
+                new BatchLimits(1 + random.nextInt(200), 1 + random.nextInt(3), random.nextInt(5), random.nextInt(5))
                         .withParts(1 + random.nextInt(60), random.nextInt(3))
                         .withRecentEvents(List.of(0, 3, BatchLimits.STANDARD.recentEvents())
                                 .get(steps % 3)),

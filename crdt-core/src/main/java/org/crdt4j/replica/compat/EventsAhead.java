@@ -8,12 +8,12 @@ import org.crdt4j.causality.VersionVector;
 
 /**
  * Encodes the events that a replica has beyond its version, for a {@code Message.Pull}. Some were applied. Others wait for an earlier event on
- * the same object, see {@link ProtocolLevel#GAPS}.
+ * the same object, see {@code Capability.GAPS}. 0.1.0 needs this form, and 0.2.0 sends it.
  */
 public final class EventsAhead {
 
-    /* The first release has one context for both kinds. So waiting events are listed twice, the second time under a fictitious replica whose
-     * incarnation is counted down from the maximum. Older peers ignore these entries. */
+    /* 0.1.0 has one context for both kinds. So waiting events are listed twice, the second time under a fictitious replica whose
+     * incarnation is counted down from the maximum. 0.1.0 ignores these entries. */
 
     private EventsAhead() {}
 

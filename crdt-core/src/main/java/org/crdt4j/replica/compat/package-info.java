@@ -5,9 +5,12 @@
  * <p>Entry points:
  *
  * <ul>
- *   <li>{@code ProtocolLevel} says which messages a peer can read in addition to those of 0.1.0. It travels as an entry of a version.
+ *   <li>{@code VersionMark} tells a peer of any version what the sender reads. It travels as an entry of a version.
  *   <li>{@code EventsAhead} marks the waiting events of a pull in a way that 0.1.0 ignores.
  * </ul>
+ *
+ * <p>A new message needs nothing here: it gets a {@code Capability}. Forms that only older nodes send are read in {@code message}, like all
+ * forms: {@code Message.SummarisedRows}.
  *
  * <p>Invariants:
  *

@@ -19,11 +19,13 @@ public final class Incoming {
     private final Codec codec;
     private final byte[] bytes;
     private final @Nullable Message message;
+    private final @Nullable Incoming enclosed;
 
-    private Incoming(Codec codec, byte[] bytes, @Nullable Message message) {
+    private Incoming(Codec codec, byte[] bytes, @Nullable Message message, @Nullable Incoming enclosed) {
         this.codec = codec;
         this.bytes = bytes;
         this.message = message;
+        this.enclosed = enclosed;
     }
 
     /** Prepares the messages of one replica. Thread-safe. */
@@ -32,6 +34,13 @@ public final class Incoming {
         /** Decodes a message, and unites a piece of a large object with the earlier pieces. */
         public Incoming decode(byte[] bytes) {
             Objects.requireNonNull(bytes, "message");
+            Message message = prepare(bytes);
+            byte[] inner = message instanceof Message.Capabilities capabilities ? capabilities.enclosed() : null;
+            Incoming enclosed = inner == null ? null : new Incoming(settings.codec(), inner, prepare(inner), null);
+            return new Incoming(settings.codec(), bytes, message, enclosed);
+        }
+
+        private @Nullable Message prepare(byte[] bytes) {
             Message message = null;
             try {
                 message = settings.codec().decode(MessageFormat.INSTANCE, bytes);
@@ -41,7 +50,7 @@ public final class Incoming {
             } catch (CrdtException refusal) {
                 // it is refused and counted when it is received
             }
-            return new Incoming(settings.codec(), bytes, message);
+            return message;
         }
 
         public List<Incoming> decodeAll(List<byte[]> messages) {
@@ -65,6 +74,12 @@ public final class Incoming {
 
     byte[] bytes() {
         return bytes;
+    }
+
+    /** Returns the message that an announcement of capabilities encloses, if there is one. */
+    @Nullable
+    Incoming enclosed() {
+        return enclosed;
     }
 
     Message message() {

@@ -12,6 +12,7 @@ import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.store.Visibility;
+import org.crdt4j.replica.sync.Introductions;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -23,6 +24,7 @@ public final class Reception {
     private final Visibility visibility;
     private final ReplicaCounters counters;
     private final Synchronizer synchronizer;
+    private final Introductions introductions;
     private final Replies replies;
     private final Journal journal;
     private final Listeners listeners;
@@ -36,6 +38,7 @@ public final class Reception {
             Visibility visibility,
             ReplicaCounters counters,
             Synchronizer synchronizer,
+            Introductions introductions,
             Replies replies,
             Journal journal,
             Listeners listeners,
@@ -45,6 +48,7 @@ public final class Reception {
         this.visibility = visibility;
         this.counters = counters;
         this.synchronizer = synchronizer;
+        this.introductions = introductions;
         this.replies = replies;
         this.journal = journal;
         this.listeners = listeners;
@@ -81,11 +85,20 @@ public final class Reception {
     }
 
     private Reaction receiveNow(Incoming message) {
-        Reaction reaction = apply(message);
+        Reaction reaction = open(message);
         listeners.flush();
         waiters.wake();
         upkeep.afterMessage();
         return Reactions.refusing(reaction, counters.takeRefusedParts());
+    }
+
+    /* only the enclosed message is stored, so a journal has nothing that an older version cannot read */
+    private Reaction open(Incoming incoming) {
+        if (incoming.message() instanceof Message.Capabilities capabilities) {
+            Incoming enclosed = incoming.enclosed();
+            return introductions.receive(capabilities, () -> enclosed == null ? Reactions.NOTHING : apply(enclosed));
+        }
+        return apply(incoming);
     }
 
     private Reaction apply(Incoming incoming) {

@@ -9,7 +9,6 @@ import org.crdt4j.codec.Codec;
  * @param rowBytes the bytes of rows after which a message is full
  * @param namesPerRange the number of names per fingerprint in a scan
  * @param wholeDots an object with more dots is sent as the part that the peer lacks, not whole
- * @param listedRuns if the dots left out of such a row form more runs, they are summarised instead of listed
  * @param listedOrigins a version with more origins is sent only to peers whose version differs
  * @param partBytes a larger object is sent and stored in parts
  * @param partDots the maximum number of dots in a part
@@ -19,24 +18,22 @@ public record BatchLimits(
         int rowBytes,
         int namesPerRange,
         int wholeDots,
-        int listedRuns,
         int listedOrigins,
         int partBytes,
         int partDots,
         int recentEvents) {
 
-    public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 512, 32, 1 << 20, 1 << 14, 4_096);
+    public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 32, 1 << 20, 1 << 14, 4_096);
 
     public BatchLimits(int rowBytes, int namesPerRange, int wholeDots) {
-        this(rowBytes, namesPerRange, wholeDots, STANDARD.listedRuns, STANDARD.listedOrigins);
+        this(rowBytes, namesPerRange, wholeDots, STANDARD.listedOrigins);
     }
 
-    public BatchLimits(int rowBytes, int namesPerRange, int wholeDots, int listedRuns, int listedOrigins) {
+    public BatchLimits(int rowBytes, int namesPerRange, int wholeDots, int listedOrigins) {
         this(
                 rowBytes,
                 namesPerRange,
                 wholeDots,
-                listedRuns,
                 listedOrigins,
                 STANDARD.partBytes,
                 STANDARD.partDots,
@@ -50,13 +47,11 @@ public record BatchLimits(
 
     /** Returns a copy with other limits for parts. */
     public BatchLimits withParts(int bytes, int dots) {
-        return new BatchLimits(
-                rowBytes, namesPerRange, wholeDots, listedRuns, listedOrigins, bytes, dots, recentEvents);
+        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, bytes, dots, recentEvents);
     }
 
     /** Returns a copy that keeps another number of recent events. */
     public BatchLimits withRecentEvents(int events) {
-        return new BatchLimits(
-                rowBytes, namesPerRange, wholeDots, listedRuns, listedOrigins, partBytes, partDots, events);
+        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, events);
     }
 }

@@ -32,26 +32,30 @@ public sealed interface Message {
     record Check(Fingerprint fingerprint) implements Message {}
 
     /**
+     * Announces what the sender understands.
+     *
+     * @param sender its identity
+     * @param lastEvent the number of its last event
+     * @param profile what it understands
+     * @param asks whether the receiver should reply with its own
+     * @param enclosed a message that is received only if the profiles agree; null if there is none
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Capabilities(ReplicaId sender, long lastEvent, Profile profile, boolean asks, byte @Nullable [] enclosed)
+            implements Message {}
+
+    /**
      * Requests what the sender lacks.
      *
      * @param version all events that the sender has
      * @param scan whether to compare all objects, regardless of the versions
-     * @param list whether dots that are left out must be listed, because their summary could not be resolved
      * @param beyond the sender's events beyond its version, see {@code EventsAhead}; it then wants the missing pushes, if they are still kept.
      * Null if it wants rows
      */
     record Pull(
-            VersionVector version,
-            boolean scan,
-            boolean list,
-            @Nullable CausalContext beyond) implements Message {
-
-        public Pull(VersionVector version, boolean scan, boolean list) {
-            this(version, scan, list, null);
-        }
-
+            VersionVector version, boolean scan, @Nullable CausalContext beyond) implements Message {
         public Pull(VersionVector version, boolean scan) {
-            this(version, scan, false);
+            this(version, scan, null);
         }
     }
 
@@ -64,36 +68,25 @@ public sealed interface Message {
      * @param leftOut the dots that the receiver may keep although they are not in the content: its live dots, and possibly dots whose removal
      * it has seen
      * @param content the encoded content
-     * @param summary a summary of the live dots that are not in the content, if there are too many to list
      * @param floor further events that are reflected on the object, although neither the clock nor the header covers them, see
      * {@code ObjectContext}; empty if the receiver knows it
      */
     @SuppressWarnings("ArrayRecordComponent") // rows are never compared
     record Row(
-            String name,
-            String type,
-            VersionVector clock,
-            CausalContext leftOut,
-            byte[] content,
-            @Nullable DotSummary summary,
-            VersionVector floor) {
+            String name, String type, VersionVector clock, CausalContext leftOut, byte[] content, VersionVector floor) {
 
         public Row(String name, String type, VersionVector clock, CausalContext leftOut, byte[] content) {
-            this(name, type, clock, leftOut, content, null, VersionVector.empty());
+            this(name, type, clock, leftOut, content, VersionVector.empty());
         }
 
-        public Row with(DotSummary leftOutInShort) {
-            return new Row(name, type, clock, leftOut, content, leftOutInShort, floor);
-        }
-
-        /** Returns a copy that lists the dots that are left out. */
+        /** Returns a copy with other dots that are left out. */
         public Row listing(CausalContext leftOutDots) {
-            return new Row(name, type, clock, leftOutDots, content, null, floor);
+            return new Row(name, type, clock, leftOutDots, content, floor);
         }
 
         /** Returns a copy with a floor. */
         public Row above(VersionVector newFloor) {
-            return new Row(name, type, clock, leftOut, content, summary, newFloor);
+            return new Row(name, type, clock, leftOut, content, newFloor);
         }
 
         /** Returns the exception for a local object of another type. */
@@ -154,6 +147,15 @@ public sealed interface Message {
             return new Rows(answer, index, header, others, links);
         }
     }
+
+    /**
+     * Rows of 0.1.0 or 0.2.0 that summarise the dots which they leave out. Each pull of this version asks for a list instead, so they can only
+     * answer a pull from before an upgrade. Their content is skipped.
+     *
+     * @param answer which answer
+     * @param index the index of this message in the answer, from 0
+     */
+    record SummarisedRows(AnswerId answer, int index) implements Message {}
 
     /**
      * A piece of a row that is too large for one message. The receiver unites the contents and the left-out dots of all pieces, and then

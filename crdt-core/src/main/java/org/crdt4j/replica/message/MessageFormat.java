@@ -14,7 +14,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
 import org.jspecify.annotations.Nullable;
 
-/** The format of messages: the kind, then the components in the order of the record. */
+/** The format of messages: the {@link MessageCode}, then the components in the order of the record. */
 public final class MessageFormat implements WireFormat<Message> {
 
     public static final MessageFormat INSTANCE = new MessageFormat();
@@ -51,38 +51,43 @@ public final class MessageFormat implements WireFormat<Message> {
         }
     };
 
+    /* the flags of a digest */
+    private static final int SETTLED = 1;
+    private static final int REPLY = 2;
+
+    /* the flags of a pull; without LISTED, 0.1.0 and 0.2.0 answer with SUMMARISED_ROWS */
+    private static final int SCAN = 1;
+    private static final int LISTED = 2;
+    private static final int BEYOND = 4;
+
     private MessageFormat() {}
 
     @Override
     public void write(Message message, WireOutput out) {
         if (message instanceof Message.Digest digest) {
-            out.writeCount(1);
+            write(MessageCode.DIGEST, out);
             VECTOR.write(digest.version(), out);
             write(digest.fingerprint(), out);
-            out.writeCount((digest.settled() ? 1 : 0) + (digest.reply() ? 2 : 0));
+            out.writeCount((digest.settled() ? SETTLED : 0) | (digest.reply() ? REPLY : 0));
         } else if (message instanceof Message.Pull pull) {
-            out.writeCount(2);
+            write(MessageCode.PULL, out);
             VECTOR.write(pull.version(), out);
             CausalContext beyond = pull.beyond();
-            out.writeCount((pull.scan() ? 1 : 0) + (pull.list() ? 2 : 0) + (beyond == null ? 0 : 4));
+            out.writeCount((pull.scan() ? SCAN : 0) | LISTED | (beyond == null ? 0 : BEYOND));
             if (beyond != null) {
                 CONTEXT.write(beyond, out);
             }
         } else if (!RowFloors.of(message).isEmpty()) {
             writeAboveFloors(message, out);
         } else if (message instanceof Message.Rows rows) {
-            boolean isSummarised = rows.rows().stream().anyMatch(row -> row.summary() != null);
-            out.writeCount(isSummarised ? 18 : rows.links() == null ? 3 : 11);
+            write(rows.links() == null ? MessageCode.ROWS : MessageCode.LINKED_ROWS, out);
             write(rows.answer(), out);
             out.writeCount(rows.index());
             VECTOR.write(rows.header(), out);
             writeRows(rows.rows(), out);
             writeLinks(rows.links(), out);
-            if (isSummarised) {
-                writeSummaries(rows.rows(), out);
-            }
         } else if (message instanceof Message.Advance advance) {
-            out.writeCount(advance.isPlain() ? 4 : 23);
+            write(advance.isPlain() ? MessageCode.ADVANCE : MessageCode.ADVANCE_WITH_GAPS, out);
             write(advance.answer(), out);
             out.writeCount(advance.total());
             VECTOR.write(advance.since(), out);
@@ -98,23 +103,22 @@ public final class MessageFormat implements WireFormat<Message> {
 
     private void writeFurther(Message message, WireOutput out) {
         if (message instanceof Message.Push push) {
-            out.writeCount(5);
+            write(MessageCode.PUSH, out);
             out.writeReplica(push.origin());
             out.writeCount(push.first());
             out.writeCount(push.last() - push.first());
             out.writeCount(push.previous());
             write(push.row(), out);
         } else if (message instanceof Message.RangeDigest digest) {
-            out.writeCount(digest.range().isComparison() ? 13 : 6);
+            write(digest.range().isComparison() ? MessageCode.COMPARISON_DIGEST : MessageCode.RANGE_DIGEST, out);
             write(digest.range(), out);
             VECTOR.write(digest.floor(), out);
             write(digest.fingerprint(), out);
         } else if (message instanceof Message.RangePull pull) {
-            out.writeCount(pull.range().isComparison() ? 14 : 7);
+            write(pull.range().isComparison() ? MessageCode.COMPARISON_PULL : MessageCode.RANGE_PULL, out);
             write(pull.range(), out);
         } else if (message instanceof Message.RangeRows rows) {
-            boolean isLinked = rows.links() != null;
-            out.writeCount(rows.range().isComparison() ? isLinked ? 16 : 15 : isLinked ? 12 : 8);
+            write(codeOf(rows), out);
             write(rows.range(), out);
             VECTOR.write(rows.floor(), out);
             VECTOR.write(rows.seen(), out);
@@ -123,76 +127,126 @@ public final class MessageFormat implements WireFormat<Message> {
         } else if (message instanceof Message.AtomicPush push) {
             write(push, out);
         } else if (message instanceof Message.Mark mark) {
-            out.writeCount(9);
+            write(MessageCode.MARK, out);
             write(mark, out);
         } else if (message instanceof Message.Outline outline) {
-            out.writeCount(17);
+            write(MessageCode.OUTLINE, out);
             write(outline.answer(), out);
             VECTOR.write(outline.header(), out);
             out.writeCount(outline.objects());
         } else if (message instanceof Message.Events events) {
-            out.writeCount(19);
+            write(MessageCode.EVENTS, out);
             out.writeSize(events.events().size());
             events.events().forEach(event -> writeFurther(event, out));
         } else if (message instanceof Message.Check check) {
-            out.writeCount(20);
+            write(MessageCode.CHECK, out);
             write(check.fingerprint(), out);
         } else if (message instanceof Message.Again again) {
-            out.writeCount(24);
+            write(MessageCode.AGAIN, out);
             write(again.answer(), out);
             out.writeSize(again.indexes().size());
             again.indexes().forEach(out::writeCount);
         } else if (message instanceof Message.Piece piece) {
             write(piece, out);
+        } else if (message instanceof Message.Capabilities capabilities) {
+            write(capabilities, out);
+        } else if (message instanceof Message.SummarisedRows rows) {
+            write(rows, out);
         } else {
             throw new IllegalArgumentException("no format for " + message);
         }
     }
 
-    @Override
-    public Message read(WireInput in) {
-        return read(in.readCount(), in);
+    private static void write(MessageCode code, WireOutput out) {
+        out.writeCount(code.number);
     }
 
-    private Message read(long kind, WireInput in) {
-        return switch ((int) Math.min(kind, Integer.MAX_VALUE)) {
-            case 1 -> readDigest(in);
-            case 2 -> readPull(in);
-            case 3 -> new Message.Rows(readAnswer(in), readInt(in), VECTOR.read(in), readRows(in));
-            case 4 -> new Message.Advance(readAnswer(in), readInt(in), VECTOR.read(in), VECTOR.read(in));
-            case 5 -> readPush(in);
-            case 6, 13 -> new Message.RangeDigest(readRange(in, kind == 13), VECTOR.read(in), readFingerprint(in));
-            case 7, 14 -> new Message.RangePull(readRange(in, kind == 14));
-            case 8, 15 ->
-                new Message.RangeRows(readRange(in, kind == 15), VECTOR.read(in), VECTOR.read(in), readRows(in));
-            case 9 -> readMark(in);
-            case 10 -> readAtomicPush(in);
-            case 11 -> new Message.Rows(readAnswer(in), readInt(in), VECTOR.read(in), readRows(in), readLinks(in));
-            case 12, 16 ->
-                new Message.RangeRows(
-                        readRange(in, kind == 16), VECTOR.read(in), VECTOR.read(in), readRows(in), readLinks(in));
-            case 17 -> readOutline(in);
-            case 18 -> readSummarised(in);
-            case 19 -> readEvents(in);
-            case 20 -> new Message.Check(readFingerprint(in));
-            case 21 -> readPiece(in);
-            case 22 -> readAboveFloors(in);
-            case 23 ->
+    private static MessageCode codeOf(Message.RangeRows rows) {
+        if (rows.range().isComparison()) {
+            return rows.links() == null ? MessageCode.COMPARISON_ROWS : MessageCode.LINKED_COMPARISON_ROWS;
+        }
+        return rows.links() == null ? MessageCode.RANGE_ROWS : MessageCode.LINKED_RANGE_ROWS;
+    }
+
+    @Override
+    public Message read(WireInput in) {
+        return read(MessageCode.read(in), in);
+    }
+
+    private Message read(MessageCode code, WireInput in) {
+        return switch (code) {
+            case DIGEST -> readDigest(in);
+            case CHECK -> new Message.Check(readFingerprint(in));
+            case CAPABILITIES -> readCapabilities(in);
+            case PULL -> readPull(in);
+            case PUSH -> readPush(in);
+            case ATOMIC_PUSH -> readAtomicPush(in);
+            case EVENTS -> readEvents(in);
+            case OUTLINE -> readOutline(in);
+            case ROWS -> new Message.Rows(readAnswer(in), readInt(in), VECTOR.read(in), readRows(in));
+            case LINKED_ROWS -> readLinkedRows(in);
+            case SUMMARISED_ROWS -> readSummarised(in);
+            case FLOORS -> readAboveFloors(in);
+            case PIECE -> readPiece(in);
+            case ADVANCE -> new Message.Advance(readAnswer(in), readInt(in), VECTOR.read(in), VECTOR.read(in));
+            case ADVANCE_WITH_GAPS ->
                 new Message.Advance(
                         readAnswer(in), readInt(in), VECTOR.read(in), VECTOR.read(in), CONTEXT.read(in), in.readFlag());
-            case 24 -> readAgain(in);
-            default -> throw WireInput.corrupt("a message of unknown kind " + kind);
+            case AGAIN -> readAgain(in);
+            case RANGE_DIGEST -> new Message.RangeDigest(readRange(in), VECTOR.read(in), readFingerprint(in));
+            case RANGE_PULL -> new Message.RangePull(readRange(in));
+            case RANGE_ROWS -> readRangeRows(readRange(in), in);
+            case LINKED_RANGE_ROWS -> readLinkedRangeRows(readRange(in), in);
+            case COMPARISON_DIGEST -> new Message.RangeDigest(readComparison(in), VECTOR.read(in), readFingerprint(in));
+            case COMPARISON_PULL -> new Message.RangePull(readComparison(in));
+            case COMPARISON_ROWS -> readRangeRows(readComparison(in), in);
+            case LINKED_COMPARISON_ROWS -> readLinkedRangeRows(readComparison(in), in);
+            case MARK -> readMark(in);
         };
+    }
+
+    private static Message.Rows readLinkedRows(WireInput in) {
+        return new Message.Rows(readAnswer(in), readInt(in), VECTOR.read(in), readRows(in), readLinks(in));
+    }
+
+    private static Message readRangeRows(Message.Range range, WireInput in) {
+        return new Message.RangeRows(range, VECTOR.read(in), VECTOR.read(in), readRows(in));
+    }
+
+    private static Message readLinkedRangeRows(Message.Range range, WireInput in) {
+        return new Message.RangeRows(range, VECTOR.read(in), VECTOR.read(in), readRows(in), readLinks(in));
+    }
+
+    private static void write(Message.Capabilities capabilities, WireOutput out) {
+        write(MessageCode.CAPABILITIES, out);
+        out.writeReplica(capabilities.sender());
+        out.writeCount(capabilities.lastEvent());
+        Profile.FORMAT.write(capabilities.profile(), out);
+        out.writeCount(capabilities.asks() ? 1 : 0);
+        byte[] enclosed = capabilities.enclosed();
+        out.writeCount(enclosed == null ? 0 : 1);
+        if (enclosed != null) {
+            out.writeBytes(enclosed);
+        }
+    }
+
+    private static Message readCapabilities(WireInput in) {
+        return new Message.Capabilities(
+                in.readReplica(),
+                in.readCount(),
+                Profile.FORMAT.read(in),
+                in.readFlag(),
+                in.readFlag() ? in.readBytes() : null);
     }
 
     private static Message readEvents(WireInput in) {
         List<Message.AnyPush> events = new ArrayList<>();
         for (int left = in.readSize(); left > 0; left--) {
-            long kind = in.readCount();
-            if (kind != 5 && kind != 10) {
-                throw WireInput.corrupt("an event of kind " + kind);
+            MessageCode code = MessageCode.read(in);
+            if (code != MessageCode.PUSH && code != MessageCode.ATOMIC_PUSH) {
+                throw WireInput.corrupt("an event of kind " + code.number);
             }
-            events.add(kind == 5 ? readPush(in) : readAtomicPush(in));
+            events.add(code == MessageCode.PUSH ? readPush(in) : readAtomicPush(in));
         }
         if (events.isEmpty()) {
             throw WireInput.corrupt("no events at all");
@@ -210,7 +264,7 @@ public final class MessageFormat implements WireFormat<Message> {
     }
 
     private void write(Message.Piece piece, WireOutput out) {
-        out.writeCount(21);
+        write(MessageCode.PIECE, out);
         write(piece.whole(), out);
         out.writeCount(piece.index());
         out.writeCount(piece.total());
@@ -243,8 +297,8 @@ public final class MessageFormat implements WireFormat<Message> {
     }
 
     private Message readClosing(WireInput in) {
-        long kind = in.readCount();
-        Message closing = kind == 3 || kind == 8 ? read(kind, in) : null;
+        MessageCode code = MessageCode.read(in);
+        Message closing = code == MessageCode.ROWS || code == MessageCode.RANGE_ROWS ? read(code, in) : null;
         if (closing == null || !RowFloors.rowsOf(closing).isEmpty()) {
             throw WireInput.corrupt("a large row that ends with more than its place in an answer");
         }
@@ -253,7 +307,7 @@ public final class MessageFormat implements WireFormat<Message> {
 
     /* writes the floors, then the message without them */
     private void writeAboveFloors(Message message, WireOutput out) {
-        out.writeCount(22);
+        write(MessageCode.FLOORS, out);
         List<VersionVector> floors = RowFloors.of(message);
         RowFloors.write(floors, out);
         write(RowFloors.with(message, Collections.nCopies(floors.size(), VersionVector.empty())), out);
@@ -261,8 +315,11 @@ public final class MessageFormat implements WireFormat<Message> {
 
     private Message readAboveFloors(WireInput in) {
         List<VersionVector> floors = RowFloors.read(in);
-        long kind = in.readCount();
-        Message message = kind == 22 ? null : read(kind, in);
+        MessageCode code = MessageCode.read(in);
+        Message message = code == MessageCode.FLOORS ? null : read(code, in);
+        if (message instanceof Message.SummarisedRows) {
+            return message;
+        }
         if (message == null || floors.isEmpty() || RowFloors.rowsOf(message).size() != floors.size()) {
             throw WireInput.corrupt(floors.size() + " floors for other rows");
         }
@@ -280,45 +337,41 @@ public final class MessageFormat implements WireFormat<Message> {
     private static Message readPull(WireInput in) {
         VersionVector version = VECTOR.read(in);
         long flags = in.readCount();
-        if (flags > 7) {
+        if (flags > (SCAN | LISTED | BEYOND)) {
             throw WireInput.corrupt("a pull with flags " + flags);
         }
-        CausalContext beyond = (flags & 4) == 0 ? null : CONTEXT.read(in);
-        return new Message.Pull(version, (flags & 1) != 0, (flags & 2) != 0, beyond);
+        CausalContext beyond = (flags & BEYOND) == 0 ? null : CONTEXT.read(in);
+        return new Message.Pull(version, (flags & SCAN) != 0, beyond);
     }
 
-    /* writes for each row a flag, then its summary if it has one */
-    private static void writeSummaries(List<Message.Row> rows, WireOutput out) {
-        for (Message.Row row : rows) {
-            DotSummary summary = row.summary();
-            out.writeCount(summary == null ? 0 : 1);
-            if (summary != null) {
-                DotSummary.FORMAT.write(summary, out);
+    private static void write(Message.SummarisedRows rows, WireOutput out) {
+        write(MessageCode.SUMMARISED_ROWS, out);
+        write(rows.answer(), out);
+        out.writeCount(rows.index());
+        VECTOR.write(VersionVector.empty(), out);
+        writeRows(List.of(), out);
+        writeLinks(new Message.AtomicGroups(VersionVector.empty(), List.of()), out);
+    }
+
+    /* a summary has three counts for each of its cells */
+    private static Message readSummarised(WireInput in) {
+        Message.Rows rows = readLinkedRows(in);
+        for (int left = rows.rows().size(); left > 0; left--) {
+            for (long counts = in.readFlag() ? 3L * in.readSize() : 0; counts > 0; counts--) {
+                in.readCount();
             }
         }
-    }
-
-    private static Message readSummarised(WireInput in) {
-        Message.AnswerId answer = readAnswer(in);
-        int index = readInt(in);
-        VersionVector header = VECTOR.read(in);
-        List<Message.Row> rows = readRows(in);
-        Message.AtomicGroups links = readLinks(in);
-        List<Message.Row> summarised = new ArrayList<>();
-        for (Message.Row row : rows) {
-            summarised.add(in.readFlag() ? row.with(DotSummary.FORMAT.read(in)) : row);
-        }
-        return new Message.Rows(answer, index, header, List.copyOf(summarised), links);
+        return new Message.SummarisedRows(rows.answer(), rows.index());
     }
 
     private static Message readDigest(WireInput in) {
         VersionVector version = VECTOR.read(in);
         Fingerprint fingerprint = readFingerprint(in);
         long flags = in.readCount();
-        if (flags > 3) {
+        if (flags > (SETTLED | REPLY)) {
             throw WireInput.corrupt("a digest with flags " + flags);
         }
-        return new Message.Digest(version, fingerprint, (flags & 1) != 0, (flags & 2) != 0);
+        return new Message.Digest(version, fingerprint, (flags & SETTLED) != 0, (flags & REPLY) != 0);
     }
 
     public static void write(Message.Mark mark, WireOutput out) {
@@ -344,7 +397,7 @@ public final class MessageFormat implements WireFormat<Message> {
     }
 
     private static void write(Message.AtomicPush push, WireOutput out) {
-        out.writeCount(10);
+        write(MessageCode.ATOMIC_PUSH, out);
         out.writeReplica(push.origin());
         out.writeCount(push.first());
         out.writeCount(push.last() - push.first());
@@ -428,19 +481,23 @@ public final class MessageFormat implements WireFormat<Message> {
         }
     }
 
-    private static Message.Range readRange(WireInput in, boolean isComparison) {
+    private static Message.Range readRange(WireInput in) {
         Message.AnswerId answer = readAnswer(in);
         String low = readString(in);
         String high = readString(in);
         if (!high.isEmpty() && low.compareTo(high) >= 0) {
             throw WireInput.corrupt("a range of names that ends before it begins");
         }
-        VersionVector header = VECTOR.read(in);
-        int round = isComparison ? readInt(in) : 0;
-        if (isComparison && round == 0) {
+        return new Message.Range(answer, low, high, VECTOR.read(in));
+    }
+
+    private static Message.Range readComparison(WireInput in) {
+        Message.Range range = readRange(in);
+        int round = readInt(in);
+        if (round == 0) {
             throw WireInput.corrupt("a comparison without a round");
         }
-        return new Message.Range(answer, low, high, header, round);
+        return new Message.Range(range.answer(), range.low(), range.high(), range.header(), round);
     }
 
     private static void writeRows(List<Message.Row> rows, WireOutput out) {

@@ -3,7 +3,7 @@
  * The messages between replicas, and their format. The journal stores the same messages.
  *
  * <p>Begin with {@code Message}, which has a record for each kind. {@code MessageFormat} writes and reads them, as docs/wire-format.md
- * describes. {@code BatchLimits} says how much goes into one message. {@code Fingerprint}, {@code DotSummary} and {@code AtomicEvents}
+ * describes. {@code BatchLimits} says how much goes into one message. {@code Profile}, {@code Fingerprint} and {@code AtomicEvents}
  * are parts of messages that have logic of their own.
  *
  * <p>Invariants:
@@ -12,7 +12,7 @@
  *   <li>Messages are immutable and know nothing of a replica's state.
  *   <li>Each message can be lost, duplicated, delayed or reordered.
  *   <li>Decoding checks the form of a message. The content of a row stays bytes until the type of its object decodes it.
- *   <li>A released form never changes, since storages contain it. A new form gets a new code.
+ *   <li>A released form never changes, since storages contain it. A new form gets a new {@code MessageCode}, and a {@code Capability} by which peers announce that they read it.
  * </ul>
  */
 @NullMarked

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
@@ -17,8 +17,7 @@ import org.crdt4j.replica.sync.Replies;
 /** Compares the values of two replicas with the same version, one range of names at a time. Digests compare only dots. */
 final class Audit {
 
-    /* The message is the range digest of a comparison whose header announces a protocol level. For the first release that is another version than
-     * its own, so it ignores the message. */
+    /* The message is the range digest of a comparison whose header has a VersionMark. */
 
     /* a range ends after this many elements, since it is read under the replica's lock */
     private static final int ENOUGH = 20_000;
@@ -33,7 +32,7 @@ final class Audit {
     }
 
     static boolean isAudit(Message.Range range) {
-        return range.isComparison() && ProtocolLevel.of(range.header()) > ProtocolLevel.FIRST;
+        return range.isComparison() && VersionMark.isIn(range.header());
     }
 
     /** Returns the message for the next range; empty while this replica has events beyond its version. */
@@ -50,7 +49,7 @@ final class Audit {
             }
             hash.add(entry);
         }
-        VersionVector header = ProtocolLevel.announcedIn(state.received().shortVersion(), ProtocolLevel.NEWEST);
+        VersionVector header = VersionMark.ofAudit(state.received().shortVersion());
         Message.Range range = new Message.Range(state.identity().nextAnswer(), low, high, header, 1);
         low = high;
         return Optional.of(replies.encode(new Message.RangeDigest(range, VersionVector.empty(), hash.sum())));

@@ -17,7 +17,6 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
-import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -151,11 +150,6 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     void compact(VersionVector stable) {
         removals = null;
         super.compact(stable);
-    }
-
-    @Override
-    public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
-        return DotSummary.shorten(row(peerSaw, codec), peerSaw, batchLimits().listedRuns(), this::forEachDot);
     }
 
     /* only the live map knows which entries have expired */

@@ -224,11 +224,6 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         return () -> row;
     }
 
-    /** Returns a row that may summarise the left-out dots, for a peer that can ask again if it cannot resolve them. */
-    public Message.Row shortRow(VersionVector peerSaw, Codec codec) {
-        return row(peerSaw, codec);
-    }
-
     /** Whether the row for a peer at this version is certainly too large. Visits no more dots than a row may have. */
     public boolean isTooLarge(VersionVector peerSaw) {
         return false;

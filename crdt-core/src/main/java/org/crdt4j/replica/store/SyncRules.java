@@ -6,7 +6,6 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.compat.EventsAhead;
-import org.crdt4j.replica.compat.ProtocolLevel;
 
 /**
  * The decisions that guarantee that nothing is lost, each a pure function. docs/sync-protocol.md explains them; the simulation breaks them
@@ -71,9 +70,9 @@ public class SyncRules {
         return true;
     }
 
-    /** Returns the level that this replica reads and announces, see {@link ProtocolLevel}. */
-    public long protocolLevel() {
-        return ProtocolLevel.NEWEST;
+    /** Whether this replica announces its capabilities; tests imitate 0.1.0, which does not. */
+    public boolean announces() {
+        return true;
     }
 
     /** Returns the events beyond a peer's version that it has applied, without the waiting ones. */

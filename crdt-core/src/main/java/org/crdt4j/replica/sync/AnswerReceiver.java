@@ -60,25 +60,23 @@ final class AnswerReceiver {
         }
         AnswerProgress progress = answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress());
         progress.came(rows.index());
-        List<Message.Row> listed = joins.resolve(rows, claims::seenBy);
-        List<Message.Row> joined = joins.joinAll(listed, claims.seenBy(rows.header()), rows.links());
+        List<Message.Row> joined = joins.joinAll(rows.rows(), claims.seenBy(rows.header()), rows.links());
         arrivals.add(rows.answer(), joined.size());
         if (joined.size() == rows.rows().size()) {
             progress.joined(rows.index());
-            boolean isAsItCame = rows.rows().stream().allMatch(row -> row.summary() == null);
-            store.accept(
-                    isAsItCame
-                            ? rows
-                            : new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
+            store.accept(rows);
         } else if (!joined.isEmpty()) {
             store.accept(new Message.Rows(rows.answer(), rows.index(), rows.header(), joined, rows.links()));
         }
         joins.note(rows.links());
         completed(rows.answer(), progress, store);
-        if (listed.size() < rows.rows().size()) {
-            return Reactions.replying(List.of(replies.pullLists()));
-        }
-        return joined.size() < listed.size() ? Reactions.WAITING : Reactions.NOTHING;
+        return joined.size() < rows.rows().size() ? Reactions.WAITING : Reactions.NOTHING;
+    }
+
+    /** Leaves the answer incomplete, and requests another one. */
+    Reaction onSummarised(Message.SummarisedRows rows) {
+        answers.computeIfAbsent(rows.answer(), id -> new AnswerProgress()).came(rows.index());
+        return Reactions.waiting(Reactions.replying(List.of(replies.pullRows())), true);
     }
 
     /** Replays stored rows. */

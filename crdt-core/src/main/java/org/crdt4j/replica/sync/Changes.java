@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.UnencodableObjects;
@@ -84,7 +84,7 @@ final class Changes extends Answer {
     private Message end() {
         VersionVector asked = replies.shortened(since);
         int total = messages.size();
-        if (request.protocolLevel() < ProtocolLevel.GAPS) {
+        if (!request.allows(Capability.GAPS)) {
             return new Message.Advance(answer, total, asked, headerAtTheEnd());
         }
         boolean isShort = messages.stream().mapToInt(List::size).sum() <= SentAnswers.MOST_OBJECTS;
@@ -111,7 +111,7 @@ final class Changes extends Answer {
     }
 
     private void begin(ObjectEntry<?, ?, ?> entry) {
-        if (request.protocolLevel() >= ProtocolLevel.PIECES) {
+        if (request.allows(Capability.PIECES)) {
             sendFirst(replies.apart(
                     entry, since, header, () -> new Message.Rows(answer, next(List.of(entry)), header, List.of())));
         } else {

@@ -6,7 +6,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.Received;
@@ -28,7 +28,7 @@ final class Claims {
 
     /** Returns the complete version that a message means. */
     VersionVector seenBy(VersionVector version) {
-        return settings.rules().seenBy(ProtocolLevel.without(version), received.retirements());
+        return settings.rules().seenBy(VersionMark.without(version), received.retirements());
     }
 
     /** Checks each entry of a version. */

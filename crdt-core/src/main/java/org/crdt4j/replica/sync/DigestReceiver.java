@@ -3,9 +3,10 @@ package org.crdt4j.replica.sync;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
@@ -17,15 +18,22 @@ final class DigestReceiver {
     private final ReplicaState state;
     private final Claims claims;
     private final Replies replies;
+    private final Introductions introductions;
     private final UnreadableObjects unreadable;
     private final Comparison comparison;
     private final Refusals refusals;
 
     DigestReceiver(
-            ReplicaState state, Claims claims, Replies replies, UnreadableObjects unreadable, Comparison comparison) {
+            ReplicaState state,
+            Claims claims,
+            Replies replies,
+            Introductions introductions,
+            UnreadableObjects unreadable,
+            Comparison comparison) {
         this.state = state;
         this.claims = claims;
         this.replies = replies;
+        this.introductions = introductions;
         this.unreadable = unreadable;
         this.comparison = comparison;
         this.refusals = new Refusals(state.received(), state.counters());
@@ -34,7 +42,7 @@ final class DigestReceiver {
     Reaction onDigest(Message.Digest digest) {
         claims.check(digest.version());
         VersionVector theirs = claims.seenBy(digest.version());
-        return compared(compare(digest, theirs), theirs);
+        return introductions.onDigest(digest, compared(compare(digest, theirs), theirs));
     }
 
     Reaction onCheck(Message.Check check) {
@@ -47,8 +55,9 @@ final class DigestReceiver {
     Reaction onPull(Message.Pull pull) {
         claims.check(pull.version());
         VersionVector theirs = claims.seenBy(pull.version());
-        var complete = new Message.Pull(theirs, pull.scan(), pull.list(), pull.beyond());
-        return compared(new Reaction(false, replies.answer(complete, ProtocolLevel.of(pull.version()))), theirs);
+        var complete = new Message.Pull(theirs, pull.scan(), pull.beyond());
+        Set<Capability> capabilities = introductions.capabilitiesIn(pull.version());
+        return compared(introductions.onPull(pull, () -> replies.answer(complete, capabilities)), theirs);
     }
 
     private Reaction compared(Reaction reaction, VersionVector theirs) {

@@ -2,6 +2,7 @@
 package org.crdt4j.replica.sync;
 
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.VersionVector;
@@ -26,6 +27,27 @@ public final class Reactions {
 
     public static Reaction replying(List<byte[]> replies) {
         return new Reaction(false, replies.iterator());
+    }
+
+    /** Puts a message before the replies of a reaction. */
+    static Reaction replyingFirst(byte[] first, Reaction reaction) {
+        Iterator<byte[]> replies = new Iterator<>() {
+            private boolean isFirst = true;
+
+            @Override
+            public boolean hasNext() {
+                return isFirst || reaction.replies().hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                byte[] next = isFirst ? first : reaction.replies().next();
+                isFirst = false;
+                return next;
+            }
+        };
+        return new Reaction(
+                reaction.grew(), replies, reaction.lacks(), waits(reaction), reaction.seen(), reaction.refusals());
     }
 
     /** Returns the reaction to a pushed event that arrives before a dependency. */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
@@ -13,12 +14,14 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.BoundedMap;
 import org.crdt4j.replica.compat.EventsAhead;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.large.PieceStream;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Profile;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.UnencodableObjects;
@@ -37,9 +40,13 @@ public final class Replies {
     private static final int MOST_RUNS = 1_024;
     private static final int MOST_SCANS = 16;
 
+    /* what is assumed of a peer that has sent no request; 0.1.0 refuses the pieces of a large row, and reads the rest */
+    private static final Set<Capability> UNASKED = Set.of(Capability.PIECES);
+
     final ReplicaState state;
     final Object lock;
     private final Codec codec;
+    private final Profile profile;
     final Runnable checkOpen;
     final Runnable force;
 
@@ -63,6 +70,7 @@ public final class Replies {
         this.force = force;
         this.onAnswer = onAnswer;
         this.codec = state.codec();
+        this.profile = Profile.of(codec);
         this.replay = new Replay(state);
         this.rowCodecs = RowBatch.Codecs.of(codec, state.settings().batchLimits());
         this.wholeRows = new RowBatch.Codecs(codec.plain(), codec.plain());
@@ -72,9 +80,22 @@ public final class Replies {
         return codec.encode(MessageFormat.INSTANCE, message);
     }
 
+    Profile profile() {
+        return profile;
+    }
+
     public byte[] digest(boolean reply) {
-        return encode(new Message.Digest(
-                state.received().shortVersion(), state.objects().fingerprints().ofVisible(), state.isSettled(), reply));
+        return digest(state.received().shortVersion(), reply);
+    }
+
+    /** Returns a digest to which a peer replies with its capabilities, unless it is of 0.1.0 or 0.2.0. */
+    byte[] taggedDigest(boolean reply) {
+        return digest(tagged(state.received().shortVersion()), reply);
+    }
+
+    private byte[] digest(VersionVector version, boolean reply) {
+        return encode(
+                new Message.Digest(version, state.objects().fingerprints().ofVisible(), state.isSettled(), reply));
     }
 
     /** Returns the digest that starts a round: a check if the version has many origins. */
@@ -105,7 +126,8 @@ public final class Replies {
             asked = 0;
         }
         boolean isForEvents = asked++ < MOST_ATTEMPTS;
-        return encode(new Message.Pull(announcing(), false, false, isForEvents ? beyond(version) : null));
+        return encode(
+                new Message.Pull(tagged(state.received().shortVersion()), false, isForEvents ? beyond(version) : null));
     }
 
     /* returns the events beyond the version, including waiting ones; null if there are too many gaps */
@@ -124,33 +146,22 @@ public final class Replies {
 
     /** Requests the objects that have changed since a version. */
     public byte[] pullRows(VersionVector since) {
-        return encode(new Message.Pull(
-                ProtocolLevel.announcedIn(since, state.settings().rules().protocolLevel()), false));
-    }
-
-    /** Repeats the request with lists of dots, because a summary could not be resolved. */
-    byte[] pullLists() {
-        return encode(new Message.Pull(announcing(), false, true));
+        return encode(new Message.Pull(tagged(since), false));
     }
 
     /** Requests the objects of a range; a comparison needs whole rows. */
     public byte[] rangePull(Message.Range range) {
-        VersionVector header = range.isComparison()
-                ? range.header()
-                : ProtocolLevel.announcedIn(
-                        range.header(), state.settings().rules().protocolLevel());
+        VersionVector header = range.isComparison() ? range.header() : tagged(range.header());
         return encode(new Message.RangePull(
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round())));
     }
 
-    /* returns the version, with the announcement of the protocol level */
-    private VersionVector announcing() {
-        return ProtocolLevel.announcedIn(
-                state.received().shortVersion(), state.settings().rules().protocolLevel());
+    private VersionVector tagged(VersionVector version) {
+        return state.settings().rules().announces() ? VersionMark.tagged(version, profile.tag()) : version;
     }
 
     /** Returns what a peer lacks: the changed objects, or a scan if some changes have left the index. */
-    Iterator<byte[]> answer(Message.Pull pull, long protocolLevel) {
+    Iterator<byte[]> answer(Message.Pull pull, Set<Capability> capabilities) {
         onAnswer.run();
         boolean isScan = pull.scan() || isBelowFloor(pull.version());
         byte[] events = isScan
@@ -166,7 +177,7 @@ public final class Replies {
                 : new Changes(
                         this,
                         answer,
-                        Request.of(pull, protocolLevel, state.settings().rules()));
+                        Request.of(pull, capabilities, state.settings().rules()));
     }
 
     private boolean isBelowFloor(VersionVector seen) {
@@ -197,19 +208,19 @@ public final class Replies {
     public Iterator<byte[]> comparison(String low, String high, int round) {
         return new Objects(
                 new Message.Range(state.identity().nextAnswer(), low, high, state.version(), round),
-                ProtocolLevel.FIRST,
+                Set.of(),
                 new SentGroups());
     }
 
-    Iterator<byte[]> range(Message.Range range, long protocolLevel) {
-        VersionVector header = ProtocolLevel.without(range.header());
+    Iterator<byte[]> range(Message.Range range, Set<Capability> capabilities) {
+        VersionVector header = VersionMark.without(range.header());
         SentGroups groups = range.isComparison()
                 ? new SentGroups()
                 : scans.computeIfAbsent(range.answer(), scan -> new SentGroups())
                         .forRange(range.low());
         return new Objects(
                 new Message.Range(range.answer(), range.low(), range.high(), header, range.round()),
-                protocolLevel,
+                capabilities,
                 groups);
     }
 
@@ -229,24 +240,23 @@ public final class Replies {
         onAnswer.run();
         Message.AnswerId answer = state.identity().nextAnswer();
         return isBelowFloor(seen)
-                ? new Objects(
-                        new Message.Range(answer, "", "", state.version()), ProtocolLevel.NEWEST, new SentGroups())
-                : new Changes(this, answer, new Request(seen, true, ProtocolLevel.PIECES));
+                ? new Objects(new Message.Range(answer, "", "", state.version()), UNASKED, new SentGroups())
+                : new Changes(this, answer, new Request(seen, UNASKED));
     }
 
     VersionVector shortened(VersionVector seen) {
         return state.received().shorten(seen, seen);
     }
 
-    /* a peer of the first release needs an object in one row, as long as that fits into a message */
-    private RowBatch.Codecs codecs(long protocolLevel) {
-        return protocolLevel >= ProtocolLevel.PIECES ? rowCodecs : wholeRows;
+    /* 0.1.0 needs an object in one row, as long as that fits into a message */
+    private RowBatch.Codecs codecs(Set<Capability> capabilities) {
+        return capabilities.contains(Capability.PIECES) ? rowCodecs : wholeRows;
     }
 
     /** Creates an empty batch for a peer that requests changes. */
     RowBatch batch(Request request, SentGroups groups, BiConsumer<KeptMessages, VersionVector> sendBefore) {
-        VersionVector floor = request.protocolLevel() < ProtocolLevel.PIECES ? null : request.since();
-        return new RowBatch(state, codecs(request.protocolLevel()), request, floor, groups, sendBefore);
+        VersionVector floor = request.allows(Capability.PIECES) ? request.since() : null;
+        return new RowBatch(state, codecs(request.capabilities()), request, floor, groups, sendBefore);
     }
 
     PieceStream apart(
@@ -294,15 +304,15 @@ public final class Replies {
     private final class Objects extends Answer {
 
         private final Message.Range range;
-        private final long protocolLevel;
+        private final Set<Capability> capabilities;
         private final SentGroups groups;
         private String low;
 
-        Objects(Message.Range range, long protocolLevel, SentGroups groups) {
+        Objects(Message.Range range, Set<Capability> capabilities, SentGroups groups) {
             super(Replies.this);
             this.groups = groups;
             this.range = range;
-            this.protocolLevel = protocolLevel;
+            this.capabilities = capabilities;
             this.low = range.low();
         }
 
@@ -311,11 +321,9 @@ public final class Replies {
         Message make() {
             RowBatch batch = new RowBatch(
                     state,
-                    codecs(protocolLevel),
-                    new Request(VersionVector.empty(), true, protocolLevel),
-                    protocolLevel < ProtocolLevel.PIECES
-                            ? null
-                            : state.received().floor(),
+                    codecs(capabilities),
+                    new Request(VersionVector.empty(), capabilities),
+                    capabilities.contains(Capability.PIECES) ? state.received().floor() : null,
                     groups,
                     this::sendBefore);
             String next = null;
@@ -357,7 +365,7 @@ public final class Replies {
             VersionVector seen = state.version();
             if (failure != null) {
                 withhold(entry, failure);
-            } else if (protocolLevel >= ProtocolLevel.PIECES) {
+            } else if (capabilities.contains(Capability.PIECES)) {
                 Message place = new Message.RangeRows(alone, state.received().floor(), seen, List.of());
                 sendFirst(apart(entry, VersionVector.empty(), seen, () -> place));
             } else {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
+import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.SyncRules;
@@ -14,20 +15,22 @@ import org.crdt4j.replica.store.SyncRules;
  *
  * @param since the version of the peer
  * @param beyond the events beyond that version that the peer reports as applied
- * @param list whether dots that are left out must be listed
- * @param protocolLevel the peer's protocol level
+ * @param capabilities what the peer understands
  */
-record Request(VersionVector since, CausalContext beyond, boolean list, long protocolLevel) {
-
-    Request(VersionVector since, boolean list, long protocolLevel) {
-        this(since, CausalContext.empty(), list, protocolLevel);
+record Request(VersionVector since, CausalContext beyond, Set<Capability> capabilities) {
+    Request(VersionVector since, Set<Capability> capabilities) {
+        this(since, CausalContext.empty(), capabilities);
     }
 
-    static Request of(Message.Pull pull, long protocolLevel, SyncRules rules) {
+    static Request of(Message.Pull pull, Set<Capability> capabilities, SyncRules rules) {
         CausalContext beyond = pull.beyond();
-        return beyond == null || protocolLevel < ProtocolLevel.GAPS
-                ? new Request(pull.version(), pull.list(), protocolLevel)
-                : new Request(pull.version(), rules.effective(beyond), pull.list(), protocolLevel);
+        return beyond == null || !capabilities.contains(Capability.GAPS)
+                ? new Request(pull.version(), capabilities)
+                : new Request(pull.version(), rules.effective(beyond), capabilities);
+    }
+
+    boolean allows(Capability capability) {
+        return capabilities.contains(capability);
     }
 
     /** Whether the peer has the latest event of each origin on an object, and so all earlier ones. */

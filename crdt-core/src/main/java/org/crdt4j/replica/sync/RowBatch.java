@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.compat.ProtocolLevel;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
@@ -66,7 +66,6 @@ public final class RowBatch {
     private final Map<ObjectEntry<?, ?, ?>, RuntimeException> failed = new LinkedHashMap<>();
     /* apart from the rows, since a row replaces a receipt if the group is sent again */
     private final Map<ObjectEntry<?, ?, ?>, Message.Row> receipts = new LinkedHashMap<>();
-    private boolean isSummarised;
     private long bytes;
 
     /**
@@ -74,7 +73,7 @@ public final class RowBatch {
      *
      * @param state holds the objects
      * @param codecs encode the rows
-     * @param request the peer's version, and how left-out dots are sent
+     * @param request the peer's version and capabilities
      * @param floor the floor that the peer already knows; null if floors cannot be sent to it
      * @param groups what earlier messages of the answer have sent
      * @param sendBefore receives the messages of unreadable objects, which the peer needs before this batch
@@ -190,7 +189,6 @@ public final class RowBatch {
         if (row == null) {
             return false;
         }
-        isSummarised |= row.summary() != null;
         rows.add(row);
         packed.add(entry);
         bytes += row.content().length;
@@ -199,7 +197,7 @@ public final class RowBatch {
 
     private Message.@Nullable Row row(ObjectEntry<?, ?, ?> entry, Codec codec) {
         if (entry instanceof UnreadableEntry unreadable && !unreadable.isWhole()) {
-            if (unreadable.messages().hasPieces() && request.protocolLevel() < ProtocolLevel.PIECES) {
+            if (unreadable.messages().hasPieces() && !request.allows(Capability.PIECES)) {
                 failed.put(entry, UnencodableObjects.tooLarge(entry));
                 return null;
             }
@@ -211,8 +209,7 @@ public final class RowBatch {
         try {
             /* a group is only split if necessary */
             if (codec == codecs.together || !entry.isTooLarge(request.since())) {
-                VersionVector since = request.since();
-                return above(entry, request.list() ? entry.row(since, codec) : entry.shortRow(since, codec));
+                return above(entry, entry.row(request.since(), codec));
             }
             large.add(entry);
         } catch (LimitExceededException tooLarge) {
@@ -229,7 +226,7 @@ public final class RowBatch {
     }
 
     Message.@Nullable AtomicGroups links() {
-        return state.history().atomic().isEmpty() && !isSummarised
+        return state.history().atomic().isEmpty()
                 ? null
                 : new Message.AtomicGroups(
                         state.received().shorten(request.since(), request.since()), AtomicEvents.spanning(events));

@@ -4,7 +4,6 @@ package org.crdt4j.replica.sync;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
@@ -18,7 +17,6 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.large.Assembly;
 import org.crdt4j.replica.large.WholeRow;
-import org.crdt4j.replica.message.DotSummary;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
@@ -200,24 +198,5 @@ public final class RowJoin implements Assemblies.Join {
             }
         });
         return true;
-    }
-
-    /** Resolves the summaries of the rows by comparing with the local dots. If that fails, the row has to be sent again. */
-    List<Message.Row> resolve(Message.Rows message, UnaryOperator<VersionVector> seenBy) {
-        Message.AtomicGroups links = message.links();
-        List<Message.Row> resolved = new ArrayList<>();
-        for (Message.Row row : message.rows()) {
-            Message.Row listed = row;
-            if (row.summary() != null) {
-                ObjectEntry<?, ?, ?> present = state.objects().find(row.name()).orElse(null);
-                listed = present == null || !present.isReadable() || links == null
-                        ? null
-                        : DotSummary.resolve(row, seenBy.apply(links.since()), present::forEachDot);
-            }
-            if (listed != null) {
-                resolved.add(listed);
-            }
-        }
-        return resolved;
     }
 }

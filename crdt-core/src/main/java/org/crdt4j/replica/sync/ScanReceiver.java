@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Reaction;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -44,12 +44,9 @@ final class ScanReceiver {
 
     /* A range of a scan that another replica started, perhaps an earlier one at this address, cannot be answered here: this replica may
      * lack events that its header covers. */
-    Reaction onRangePull(Message.RangePull pull) {
+    Reaction onRangePull(Message.RangePull pull, Set<Capability> capabilities) {
         return pull.range().answer().sender().equals(state.id())
-                ? new Reaction(
-                        false,
-                        replies.range(
-                                pull.range(), ProtocolLevel.of(pull.range().header())))
+                ? new Reaction(false, replies.range(pull.range(), capabilities))
                 : Reactions.NOTHING;
     }
 

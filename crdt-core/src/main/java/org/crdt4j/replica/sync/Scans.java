@@ -5,7 +5,7 @@ import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.BoundedMap;
-import org.crdt4j.replica.compat.ProtocolLevel;
+import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +40,8 @@ public final class Scans {
     /** Records that a range is done; returns the scan if that completed it. */
     @Nullable
     ScanProgress done(Message.Range range, VersionVector floor) {
-        ScanProgress progress = inProgress.computeIfAbsent(
-                range.answer(), id -> new ScanProgress(ProtocolLevel.without(range.header())));
+        ScanProgress progress =
+                inProgress.computeIfAbsent(range.answer(), id -> new ScanProgress(VersionMark.without(range.header())));
         progress.cover(range.low(), range.high(), floor);
         if (!progress.isComplete()) {
             return null;

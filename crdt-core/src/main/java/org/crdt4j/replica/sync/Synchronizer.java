@@ -26,6 +26,7 @@ public final class Synchronizer {
 
     private final ReplicaState state;
     private final Replies replies;
+    private final Introductions introductions;
     private final Comparison comparison;
     private final Claims claims;
     private final Arrivals arrivals = new Arrivals();
@@ -39,19 +40,21 @@ public final class Synchronizer {
     public Synchronizer(
             ReplicaState state,
             Replies replies,
+            Introductions introductions,
             Assemblies assemblies,
             UnreadableObjects unreadable,
             IdentityGuard guard,
             Comparison comparison) {
         this.state = state;
         this.replies = replies;
+        this.introductions = introductions;
         this.comparison = comparison;
         this.guard = guard;
         claims = new Claims(state.settings(), state.identity(), state.received());
         Scans open = new Scans();
         RowJoin joins = new RowJoin(state, open, unreadable);
         pushes = new PushReceiver(state, unreadable, claims, open, guard);
-        digests = new DigestReceiver(state, claims, replies, unreadable, comparison);
+        digests = new DigestReceiver(state, claims, replies, introductions, unreadable, comparison);
         answers = new AnswerReceiver(
                 state.settings(), state.received(), state.counters(), claims, replies, unreadable, joins, arrivals);
         scans = new ScanReceiver(state, replies, joins, open, arrivals);
@@ -70,6 +73,7 @@ public final class Synchronizer {
 
     private Reaction react(Message message, Consumer<Message> store) {
         if (message instanceof Message.AnyPush push) {
+            introductions.checkOrigin(push.origin());
             return pushes.onPush(push, store);
         } else if (message instanceof Message.Events events) {
             return pushes.onEvents(events, store);
@@ -81,6 +85,8 @@ public final class Synchronizer {
             return digests.onPull(pull);
         } else if (message instanceof Message.Rows rows) {
             return answers.onRows(rows, store);
+        } else if (message instanceof Message.SummarisedRows rows) {
+            return answers.onSummarised(rows);
         } else if (message instanceof Message.Advance advance) {
             return answers.onAdvance(advance, store);
         } else if (message instanceof Message.Again lost) {
@@ -88,7 +94,8 @@ public final class Synchronizer {
         } else if (message instanceof Message.RangeDigest digest) {
             return onRangeDigest(digest, store);
         } else if (message instanceof Message.RangePull pull) {
-            return scans.onRangePull(pull);
+            return scans.onRangePull(
+                    pull, introductions.capabilitiesIn(pull.range().header()));
         } else if (message instanceof Message.RangeRows rows) {
             claims.check(rows.seen());
             claims.check(rows.rows());

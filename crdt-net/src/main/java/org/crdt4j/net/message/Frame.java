@@ -71,6 +71,7 @@ public final class Frame {
     static final int PRUNE = 22;
     static final int REACH = 23;
     static final int PUSHES = 24;
+    static final int CAPABILITIES = 25;
 
     /** The size of an identity: its number and its incarnation. */
     static final int REPLICA = Long.BYTES + Integer.BYTES;
@@ -99,6 +100,8 @@ public final class Frame {
             return whole(HELLO, greeting(hello.version(), hello.identity(), hello.attempt()));
         } else if (message instanceof HelloAck ack) {
             return whole(HELLO_ACK, greeting(ack.version(), ack.identity(), ack.attempt()));
+        } else if (message instanceof LinkMessage.Capabilities capabilities) {
+            return whole(CAPABILITIES, capabilities(capabilities));
         } else if (message instanceof Ping ping) {
             return whole(PING, number(ping.token()));
         } else if (message instanceof Pong pong) {
@@ -242,6 +245,17 @@ public final class Frame {
         greeting.put((byte) name.length).put(name).putLong(identity.nonce());
         greeting.putLong(attempt);
         return greeting.array();
+    }
+
+    private static byte[] capabilities(LinkMessage.Capabilities message) {
+        ByteBuffer payload = ByteBuffer.allocate(message.parameters().values().stream()
+                .mapToInt(parameter -> 1 + Integer.BYTES + parameter.length)
+                .sum());
+        message.parameters()
+                .forEach((capability, parameter) -> payload.put((byte) capability.code)
+                        .putInt(parameter.length)
+                        .put(parameter));
+        return payload.array();
     }
 
     private static byte[] pingRequest(PingRequest request) {

@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.message.LinkMessage.Ack;
 import org.crdt4j.net.message.LinkMessage.Bye;
@@ -181,6 +183,7 @@ public final class FrameDecoder {
             case Frame.END -> new Data(Data.Kind.END, body(payload, in));
             case Frame.HELLO -> new Hello(unsigned(in), identity(in), number(in));
             case Frame.HELLO_ACK -> new HelloAck(unsigned(in), identity(in), number(in));
+            case Frame.CAPABILITIES -> capabilities(in);
             case Frame.PING -> new Ping(number(in));
             case Frame.PONG -> new Pong(number(in));
             case Frame.ACK -> new Ack(unsigned(in));
@@ -209,6 +212,25 @@ public final class FrameDecoder {
         require(in, 1);
         in.position(in.limit());
         return payload;
+    }
+
+    private static LinkMessage capabilities(ByteBuffer in) throws RefusedException {
+        Map<LinkCapability, byte[]> known = new EnumMap<>(LinkCapability.class);
+        while (in.hasRemaining()) {
+            LinkCapability capability = LinkCapability.of(unsigned(in));
+            require(in, Integer.BYTES);
+            int length = in.getInt();
+            if (length < 0) {
+                throw malformed("a parameter of " + length + " bytes");
+            }
+            require(in, length);
+            byte[] parameter = new byte[length];
+            in.get(parameter);
+            if (capability != null) {
+                known.put(capability, parameter);
+            }
+        }
+        return new LinkMessage.Capabilities(known);
     }
 
     private static Have have(ByteBuffer in) throws RefusedException {

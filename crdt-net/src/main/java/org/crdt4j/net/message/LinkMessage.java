@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.message;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.reason.RejectReason;
 
@@ -81,12 +84,20 @@ public sealed interface LinkMessage {
         }
     }
 
-    /** Pushes that a {@link PushPacker} has packed, for a peer that has sent the {@link #ANNOUNCEMENT}. The array is shared, not copied. */
+    /**
+     * Announces what the sender understands. It is the first message after the greeting.
+     *
+     * @param parameters the capabilities, each with its parameter, which may be empty; the arrays are shared, not copied
+     */
+    record Capabilities(Map<LinkCapability, byte[]> parameters) implements LinkMessage {
+        /** Copies the map, in the order of the capabilities. */
+        public Capabilities {
+            parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
+        }
+    }
+
+    /** Pushes that a {@link PushPacker} has packed, for a peer with {@link LinkCapability#PACKED_PUSHES}. The array is shared, not copied. */
     final class Pushes implements LinkMessage {
-
-        /** Announces that the sender reads packed pushes. Older nodes refuse unknown messages, but ignore a pong that they do not expect. */
-        public static final Pong ANNOUNCEMENT = new Pong(0x6372_6474_346A_0018L);
-
         private final byte[] body;
 
         /**

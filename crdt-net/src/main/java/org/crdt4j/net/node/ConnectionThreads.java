@@ -4,13 +4,17 @@ package org.crdt4j.net.node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Assembler;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.PushUnpacker;
@@ -21,6 +25,7 @@ import org.crdt4j.net.transport.Credentials;
 import org.crdt4j.net.transport.Transport;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Refusal;
+import org.jspecify.annotations.Nullable;
 
 /** A connection with its two threads: the reader, and one that runs the {@link LinkWriter}. */
 final class ConnectionThreads {
@@ -38,6 +43,9 @@ final class ConnectionThreads {
     /* Frames of data that arrived together, and the whole messages among them: the engine and the replica each take them in one step. */
     private final List<Data> frames = new ArrayList<>();
     private final List<Data> arrived = new ArrayList<>();
+
+    /* Why the replica would misread the peer's values. All its data is then refused, also what it forwards; it stays a member. */
+    private @Nullable CrdtException conflict;
 
     ConnectionThreads(Driver driver, Transport.Connection connection, Link link) {
         this.driver = driver;
@@ -140,7 +148,7 @@ final class ConnectionThreads {
                 continue;
             }
             passOnFrames(); // the last message of a peer may announce that it leaves
-            take(message);
+            take(OlderNodes.fromPeer(message));
             if (link.established) {
                 decoder.limit(Frame.LIMIT);
             }
@@ -170,11 +178,30 @@ final class ConnectionThreads {
     }
 
     private void take(LinkMessage message) throws RefusedException {
-        if (message instanceof LinkMessage.Pong pong && pong.token() == LinkMessage.Pushes.ANNOUNCEMENT.token()) {
-            writer.startPacking();
-        }
-        if (!isOfOtherCluster(message)) {
+        if (message instanceof LinkMessage.Capabilities capabilities && link.established) {
+            learn(capabilities.parameters());
+        } else if (!isOfOtherCluster(message)) {
             driver.stepFor((engine, now) -> engine.received(link, message, now));
+        }
+    }
+
+    private void learn(Map<LinkCapability, byte[]> capabilities) throws RefusedException {
+        link.capabilities = Set.copyOf(capabilities.keySet());
+        byte[] ofReplica = capabilities.get(LinkCapability.REPLICA);
+        if (ofReplica == null) {
+            return;
+        }
+        try {
+            List<Refusal> refusals = driver.participant().receive(ofReplica).refusals();
+            conflict = refusals.isEmpty() ? null : refusals.get(0).reason();
+        } catch (CorruptDataException e) {
+            throw new RefusedException(RejectReason.CORRUPT_DATA, String.valueOf(e.getMessage()));
+        } catch (LimitExceededException e) { // the peer has higher limits; its answers announce the same again
+            driver.log().refused(link, RejectReason.LIMIT_EXCEEDED, e.getMessage());
+        }
+        if (conflict != null) {
+            driver.log().refused(link, RejectReason.REFUSED_DATA, conflict.getMessage());
+            driver.step((engine, now) -> engine.count(RejectReason.REFUSED_DATA, link.remote));
         }
     }
 
@@ -226,6 +253,10 @@ final class ConnectionThreads {
     /* Returns how many messages were processed, at least one. */
     private int passToReplica(List<Data> messages) throws RefusedException {
         Data first = messages.get(0);
+        if (conflict != null) {
+            refuseData(first, RejectReason.REFUSED_DATA, conflict);
+            return 1;
+        }
         try {
             List<byte[]> bodies = new ArrayList<>(messages.size());
             for (Data message : messages) {
@@ -249,10 +280,14 @@ final class ConnectionThreads {
             RejectReason reason =
                     e instanceof LimitExceededException ? RejectReason.LIMIT_EXCEEDED : RejectReason.REFUSED_DATA;
             driver.log().refusedData(link, null, e);
-            driver.log().refused(link, reason, e.getMessage());
-            driver.step((engine, now) -> engine.dataRefused(link, first, reason, now));
+            refuseData(first, reason, e);
             return 1;
         }
+    }
+
+    private void refuseData(Data data, RejectReason reason, CrdtException cause) {
+        driver.log().refused(link, reason, cause.getMessage());
+        driver.step((engine, now) -> engine.dataRefused(link, data, reason, now));
     }
 
     private void refuse(RejectReason reason) {

@@ -15,6 +15,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Budget;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.Identity;
@@ -69,7 +70,7 @@ final class Driver {
         this.recorder = recorder;
         this.listeners = List.copyOf(listeners);
         listenerThread = new ListenerThread(setup.threads());
-        long nonce = setup.random().nextLong();
+        long nonce = OlderNodes.nonce(setup.random().nextLong());
         identity = new Identity(setup.config().cluster(), self.id(), self.name(), nonce);
         engine = new Engine(identity, setup.config(), setup.random(), counters, 0);
     }

@@ -4,9 +4,11 @@ package org.crdt4j.net.node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.message.Identity;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.transport.Credentials;
 import org.crdt4j.net.transport.PeerAddress;
@@ -81,6 +83,9 @@ final class Link {
 
     /** Whether the handshake has been completed; the reader allows larger frames from then on. */
     volatile boolean established;
+
+    /** What the peer has announced so far; changed by the reader. */
+    volatile Set<LinkCapability> capabilities = Set.of();
 
     /** Since when the writer has been waiting for the peer to accept bytes; {@link Long#MAX_VALUE} if it is not waiting. */
     volatile long writingSince = Long.MAX_VALUE;

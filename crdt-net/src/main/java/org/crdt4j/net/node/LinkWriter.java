@@ -3,11 +3,16 @@ package org.crdt4j.net.node;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.reason.RejectReason;
@@ -33,10 +38,11 @@ final class LinkWriter {
     private final FrameBuffer frames;
     private final List<Outgoing> batch = new ArrayList<>();
     private int pushes;
+    /* whether the greeting has been taken from the engine */
+    private boolean greeted;
     private boolean announced;
     private boolean finished;
     private volatile @Nullable Thread thread;
-    private volatile boolean packing;
     private volatile boolean awake;
     private volatile boolean stopped;
 
@@ -72,6 +78,9 @@ final class LinkWriter {
         boolean more = true;
         while (more && !finished && !stopped) {
             more = driver.stepFor((engine, now) -> poll(engine));
+            if (greeted && !announced) {
+                announce();
+            }
             for (Outgoing next : batch) {
                 write(next);
             }
@@ -85,10 +94,7 @@ final class LinkWriter {
      * whether more may be waiting.
      */
     private boolean poll(Engine engine) {
-        if (!announced && link.phase == Link.Phase.OPEN && link.control.isEmpty()) { // the greeting has been taken
-            announced = true;
-            batch.add(new Outgoing.Ready(LinkMessage.Pushes.ANNOUNCEMENT));
-        }
+        greeted |= link.established && link.control.isEmpty() && !link.isEnding();
         int bytes = 0;
         for (Outgoing next = engine.poll(link); next != null; next = engine.poll(link)) {
             batch.add(next);
@@ -101,6 +107,15 @@ final class LinkWriter {
             }
         }
         return false;
+    }
+
+    /* It precedes all data, so the peer knows whether it can read the data. */
+    private void announce() throws IOException {
+        announced = true;
+        Map<LinkCapability, byte[]> own = new EnumMap<>(LinkCapability.class);
+        own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
+        driver.participant().capabilities().ifPresent(message -> own.put(LinkCapability.REPLICA, message));
+        frames.add(OlderNodes.toPeer(new LinkMessage.Capabilities(own), Objects.requireNonNull(link.peer)));
     }
 
     private void rest() {
@@ -177,7 +192,7 @@ final class LinkWriter {
         if (kind == Data.Kind.PUSH) {
             pushes++;
         }
-        if (kind == Data.Kind.PUSH && packing) {
+        if (kind == Data.Kind.PUSH && link.capabilities.contains(LinkCapability.PACKED_PUSHES)) {
             frames.pack(body);
         } else {
             frames.add(kind, body);
@@ -192,11 +207,6 @@ final class LinkWriter {
     }
 
     // --- for other threads
-
-    /** Packs pushes from now on, because the peer has announced that it reads them. */
-    void startPacking() {
-        packing = true;
-    }
 
     /** Notifies the writer that there may be something to write. */
     void wake() {

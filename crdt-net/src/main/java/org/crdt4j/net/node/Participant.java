@@ -24,6 +24,11 @@ interface Participant {
 
     byte[] digest();
 
+    /** Returns the message that announces what the replica understands, if there is one. */
+    default Optional<byte[]> capabilities() {
+        return Optional.empty();
+    }
+
     /** Returns a message that compares values, if there is one. */
     default Optional<byte[]> audit() {
         return Optional.empty();
@@ -76,6 +81,11 @@ interface Participant {
         @Override
         public byte[] digest() {
             return replica.digest();
+        }
+
+        @Override
+        public Optional<byte[]> capabilities() {
+            return Optional.of(replica.capabilities());
         }
 
         @Override

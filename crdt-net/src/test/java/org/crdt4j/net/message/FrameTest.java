@@ -15,7 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
@@ -72,6 +74,31 @@ final class FrameTest {
         assertSame(message, decoder.next());
         assertNull(decoder.next());
         assertFalse(decoder.isWithinFrame());
+    }
+
+    @Test
+    void capabilities_keepTheirParameters_andUnknownOnesAreIgnored() throws RefusedException {
+        byte[] known = Frame.encode(new LinkMessage.Capabilities(Map.of(LinkCapability.REPLICA, new byte[] {7, 8})));
+        assertEquals("02" + "00000002" + "0708", HexFormat.of().formatHex(known, Frame.HEADER, known.length));
+        LinkMessage.Capabilities read = capabilities("c8" + "00000001" + "ff" + "02" + "00000002" + "0708");
+        assertEquals(Set.of(LinkCapability.REPLICA), read.parameters().keySet());
+        assertEquals("0708", HexFormat.of().formatHex(read.parameters().get(LinkCapability.REPLICA)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"01", "0100000001", "01ffffffff", "c87fffffff"})
+    void capabilityWithAWrongLength_isMalformed(String payload) {
+        assertEquals(
+                RejectReason.MALFORMED,
+                assertThrows(RefusedException.class, () -> capabilities(payload))
+                        .reason());
+    }
+
+    private static LinkMessage.Capabilities capabilities(String payload) throws RefusedException {
+        byte[] frame = Frame.encode(new Data(Data.Kind.PUSH, HexFormat.of().parseHex(payload)));
+        frame[3] = Frame.CAPABILITIES;
+        ByteBuffer.wrap(frame).putInt(8, Frame.checksum(frame, 0, frame.length - Frame.HEADER));
+        return (LinkMessage.Capabilities) decode(frame, frame.length).get(0);
     }
 
     @Test

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.PushPacker;
@@ -25,6 +27,8 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node packs pushes only for peers that have announced that they read them, and it reads those of any peer. */
 final class PackedLinkTest extends LiveNodes {
@@ -58,8 +62,14 @@ final class PackedLinkTest extends LiveNodes {
         replica.close();
     }
 
-    private void announce() throws Exception {
-        peer.send(LinkMessage.Pushes.ANNOUNCEMENT);
+    static List<LinkMessage> announcements() {
+        return List.of(
+                new LinkMessage.Capabilities(Map.of(LinkCapability.PACKED_PUSHES, new byte[0])),
+                new LinkMessage.Pong(0x6372_6474_346A_0018L)); // that of 0.2.0
+    }
+
+    private void announce(LinkMessage announcement) throws Exception {
+        peer.send(announcement);
         peer.send(new LinkMessage.Ping(1));
         LinkMessage message = peer.receive();
         while (!message.equals(new LinkMessage.Pong(1))) {
@@ -88,18 +98,19 @@ final class PackedLinkTest extends LiveNodes {
         return packer.take().body();
     }
 
-    @Test
-    void pushes_arePackedAfterTheAnnouncement() throws Exception {
+    @ParameterizedTest
+    @MethodSource("announcements")
+    void pushes_arePackedAfterTheAnnouncement(LinkMessage announcement) throws Exception {
         replica.counter("sold").increment();
         assertInstanceOf(Data.class, nextWithPushes());
-        announce();
+        announce(announcement);
         replica.counter("sold").increment();
         assertInstanceOf(LinkMessage.Pushes.class, nextWithPushes());
     }
 
     @Test
     void burstOfPackedAndLargePushes_arrivesWholeAndInOrder() throws Exception {
-        announce();
+        announce(announcements().get(0));
         replica.onPush(made::add);
         for (int i = 0; i < 1000; i++) {
             replica.set("tags").add(i % 400 == 300 ? "x".repeat(5000) + i : i);

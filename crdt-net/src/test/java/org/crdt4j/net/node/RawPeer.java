@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.io.IOException;
 import java.time.Duration;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
 import org.crdt4j.net.message.FrameDecoder;
 import org.crdt4j.net.message.Identity;
@@ -70,10 +71,11 @@ final class RawPeer implements AutoCloseable {
         connection.finish();
     }
 
-    /** Returns the next message other than rumours and the announcement of packed pushes; fails at the end of the connection. */
+    /** Returns the next message other than rumours and capabilities; fails at the end of the connection. */
     LinkMessage receive() throws IOException, RefusedException {
         LinkMessage message = receiveOrEnd();
-        while (message instanceof LinkMessage.Rumours || LinkMessage.Pushes.ANNOUNCEMENT.equals(message)) {
+        while (message instanceof LinkMessage.Rumours
+                || OlderNodes.fromPeer(message) instanceof LinkMessage.Capabilities) {
             message = receiveOrEnd();
         }
         assertNotNull(message, "the node has closed the connection");

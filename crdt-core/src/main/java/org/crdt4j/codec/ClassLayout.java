@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.codec;
+
+import java.util.List;
+
+/**
+ * The order in which the components of a registered record, or the fields of a plain class, are stored. Replicas compare their layouts.
+ *
+ * @param id the number of the class
+ * @param name its simple name
+ * @param isRecord whether it is a record; the fields of a plain class have names like {@code Customer.city}
+ * @param firstNames for each position, the name before any change that a {@link ClassHistory} declares
+ * @param names for each position, the latest name
+ */
+public record ClassLayout(int id, String name, boolean isRecord, List<String> firstNames, List<String> names) {
+    /** Copies the lists, which must be equally long. */
+    public ClassLayout {
+        firstNames = List.copyOf(firstNames);
+        names = List.copyOf(names);
+        if (firstNames.size() != names.size()) {
+            throw new IllegalArgumentException(firstNames + " and " + names + " differ in length");
+        }
+    }
+}

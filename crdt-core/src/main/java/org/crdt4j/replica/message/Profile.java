@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.message;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.crdt4j.codec.ClassLayout;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.WireFormat;
+import org.crdt4j.crdt.WireInput;
+import org.crdt4j.crdt.WireOutput;
+
+/**
+ * What a replica understands. It does not change while the replica is open, and replicas that run the same program have the same one.
+ *
+ * @param tag a hash of the profile as its owner knows it, by which requests refer to it
+ * @param capabilities its capabilities, without those that are unknown here
+ * @param classes the layouts of its registered classes
+ */
+public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> classes) {
+    private static final int TAG_BITS = 44;
+
+    /* Each capability is followed by its parameter as counted bytes, so a reader can skip one that it does not know. */
+    static final WireFormat<Profile> FORMAT = new WireFormat<>() {
+        @Override
+        public void write(Profile profile, WireOutput out) {
+            out.writeCount(profile.tag);
+            out.writeSize(profile.capabilities.size());
+            for (Capability capability : Capability.values()) {
+                if (profile.capabilities.contains(capability)) {
+                    out.writeCount(capability.code);
+                    out.writeBytes(capability == Capability.CLASSES ? encode(profile.classes) : new byte[0]);
+                }
+            }
+        }
+
+        @Override
+        public Profile read(WireInput in) {
+            long tag = in.readCount();
+            Set<Capability> known = EnumSet.noneOf(Capability.class);
+            List<ClassLayout> classes = List.of();
+            for (int left = in.readSize(); left > 0; left--) {
+                long code = in.readCount();
+                byte[] parameter = in.readBytes();
+                for (Capability capability : Capability.values()) {
+                    if (capability.code == code) {
+                        known.add(capability);
+                    }
+                }
+                if (code == Capability.CLASSES.code) {
+                    classes = Codec.standard().decode(LAYOUTS, parameter);
+                }
+            }
+            return new Profile(tag, known, classes);
+        }
+    };
+
+    private static final WireFormat<List<ClassLayout>> LAYOUTS = new WireFormat<>() {
+        @Override
+        public void write(List<ClassLayout> layouts, WireOutput out) {
+            out.writeSize(layouts.size());
+            for (ClassLayout layout : layouts) {
+                out.writeCount(layout.id());
+                out.writeValue(layout.name());
+                out.writeCount(layout.isRecord() ? 1 : 0);
+                out.writeSize(layout.names().size());
+                for (int position = 0; position < layout.names().size(); position++) {
+                    String first = layout.firstNames().get(position);
+                    String latest = layout.names().get(position);
+                    out.writeValue(first);
+                    out.writeValue(latest.equals(first) ? "" : latest);
+                }
+            }
+        }
+
+        @Override
+        public List<ClassLayout> read(WireInput in) {
+            List<ClassLayout> layouts = new ArrayList<>();
+            for (int left = in.readSize(); left > 0; left--) {
+                int id = MessageFormat.readInt(in);
+                String name = MessageFormat.readString(in);
+                boolean isRecord = in.readFlag();
+                List<String> firstNames = new ArrayList<>();
+                List<String> names = new ArrayList<>();
+                for (int more = in.readSize(); more > 0; more--) {
+                    String first = MessageFormat.readString(in);
+                    String latest = MessageFormat.readString(in);
+                    firstNames.add(first);
+                    names.add(latest.isEmpty() ? first : latest);
+                }
+                layouts.add(new ClassLayout(id, name, isRecord, firstNames, names));
+            }
+            return layouts;
+        }
+    };
+
+    public Profile {
+        capabilities = Set.copyOf(capabilities);
+        classes = List.copyOf(classes);
+    }
+
+    /** Returns the profile of a replica of this version. Classes are left out if the codec's limit on messages has no room for them. */
+    public static Profile of(Codec codec) {
+        List<ClassLayout> classes = codec.layouts();
+        if (encode(classes).length > codec.limits().maxMessageBytes() / 2) {
+            classes = List.of();
+        }
+        Set<Capability> all = EnumSet.allOf(Capability.class);
+        byte[] bytes = Codec.standard().encode(FORMAT, new Profile(0, all, classes));
+        return new Profile(Fingerprint.of(0, 0, bytes).high() >>> (Long.SIZE - TAG_BITS), all, classes);
+    }
+
+    private static byte[] encode(List<ClassLayout> classes) {
+        return Codec.standard().encode(LAYOUTS, classes);
+    }
+}

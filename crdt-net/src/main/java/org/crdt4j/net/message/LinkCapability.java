@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.message;
+
+import org.jspecify.annotations.Nullable;
+
+/** Something that a node understands in addition to the frames of 0.1.0. It is used only on links whose peer has announced it. */
+public enum LinkCapability {
+    /** Reads {@link LinkMessage.Pushes}. It has no parameter. */
+    PACKED_PUSHES(1),
+
+    /** Its replica has capabilities too. The parameter is the message that announces them. */
+    REPLICA(2);
+
+    /* never reused */
+    final int code;
+
+    LinkCapability(int code) {
+        this.code = code;
+    }
+
+    /** Returns null for a capability of a later version. */
+    static @Nullable LinkCapability of(long code) {
+        for (LinkCapability capability : values()) {
+            if (capability.code == code) {
+                return capability;
+            }
+        }
+        return null;
+    }
+}
