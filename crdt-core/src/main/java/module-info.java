@@ -5,6 +5,7 @@ module org.crdt4j.core {
     requires com.esotericsoftware.kryo.kryo5;
     requires static com.dynatrace.hash4j;
 
+    exports org.crdt4j.annotation;
     exports org.crdt4j.causality;
     exports org.crdt4j.codec;
     exports org.crdt4j.counter;

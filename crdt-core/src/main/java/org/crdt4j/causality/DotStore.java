@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +121,7 @@ public interface DotStore<S extends DotStore<S>> {
      *
      * @return the dots, null if they have to be collected from the store
      */
+    @InternalApi
     default @Nullable SmallCover smallCover() {
         return null;
     }
@@ -135,6 +137,7 @@ public interface DotStore<S extends DotStore<S>> {
      * @param events creates the new dots and records the replaced ones
      * @return the content of the delta, whose context is in {@code events}; empty if both stores show the same
      */
+    @InternalApi
     default S united(S other, Reissue events) {
         return bottom();
     }
@@ -145,6 +148,7 @@ public interface DotStore<S extends DotStore<S>> {
      * @param writes selects the writes and creates the new events and times
      * @return the content of the delta, whose context is in {@code writes}
      */
+    @InternalApi
     default S retimed(Retiming writes) {
         return bottom();
     }

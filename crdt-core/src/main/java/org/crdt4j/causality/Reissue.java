@@ -3,6 +3,7 @@ package org.crdt4j.causality;
 
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * Reissues content under new events when two replicas have seen the same events but hold different content. The content could not stay
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
  *
  * <p>Not thread-safe.
  */
+@InternalApi
 public final class Reissue {
 
     private final Supplier<Dot> events;

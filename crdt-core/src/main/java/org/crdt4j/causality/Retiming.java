@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * Gives the present time to writes that were made while the clock was ahead, since peers refuse their time. The written values stay. Each
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  *
  * <p>Not thread-safe.
  */
+@InternalApi
 public final class Retiming {
 
     private final Predicate<ReplicaId> authors;

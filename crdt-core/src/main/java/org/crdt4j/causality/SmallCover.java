@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /** The few dots that a small delta changes, without a separate context object. */
+@InternalApi
 public interface SmallCover extends DotCover {
 
     /**

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
+
 /** Content that was written at one time or several. Of concurrent writes the latest wins. */
+@InternalApi
 public interface Timed {
 
     /**

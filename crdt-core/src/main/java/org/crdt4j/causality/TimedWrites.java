@@ -5,6 +5,7 @@ import java.util.ConcurrentModificationException;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.KeyRows;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes maps of timed writes without creating an object for each write. Of concurrent writes the greatest wins, compared by
  * time, then replica, then event number; a write without a value is a removal.
  */
+@InternalApi
 public final class TimedWrites {
 
     private TimedWrites() {}

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The join takes the later one of each of the two marks of a replica; an entry that one side has seen and no longer has is removed.
  */
+@InternalApi
 public final class CountStore implements DotStore<CountStore> {
 
     /* A replica counts alone, one event after another, so "its running total at its event n" is one number, the same at all replicas. Both

@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridTimestamp;
@@ -10,6 +11,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.Retiming;
 
 /** Finds and corrects the writes of an object whose time peers refuse, because the clock was ahead when they were made. */
+@InternalApi
 public final class FutureWrites {
 
     private FutureWrites() {}

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write without a value is a removal. It competes like any other write.
  */
+@InternalApi
 public final class LastWriterWins {
 
     private LastWriterWins() {}

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.annotation.InternalApi;
+
 /**
  * Makes text from other replicas safe to print on a terminal, in a log or in a one-line report. Names and values may contain control
  * characters, which can start a new line, or move the cursor and change the colours of a terminal; here they appear as escapes.
@@ -9,6 +11,7 @@ package org.crdt4j.crdt;
  * System.out.println(PrintableText.escape(member.name()));
  * }</pre>
  */
+@InternalApi
 public final class PrintableText {
 
     private PrintableText() {}

@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -16,6 +17,7 @@ import org.crdt4j.causality.Reissue;
  * @param adds a dot for each add that is not superseded
  * @param removes a dot for each remove that is not superseded, also of an element that was never added
  */
+@InternalApi
 public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<RemoveWins> {
 
     /* Every event supersedes all events that its author has seen, so the remaining events are concurrent. A remaining remove precedes no

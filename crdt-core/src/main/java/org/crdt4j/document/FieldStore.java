@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
@@ -18,6 +19,7 @@ import org.crdt4j.crdt.WireFormat;
  * @param kind the kind of the field
  * @param content the store of the type that belongs to the kind
  */
+@InternalApi
 public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<FieldStore> {
 
     /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the logged items
  */
+@InternalApi
 public final class LogStore<E> implements DotStore<LogStore<E>> {
 
     /* `entries` and `hasParents` are written only by put(), that is, by the owner. A store inherits `memo` from the version that it was made

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
@@ -22,6 +23,7 @@ import org.crdt4j.crdt.WireOutput;
  * @param child the store of the child; it may be empty while the key is present, and may hold the remainder of a removal while the key is
  * absent
  */
+@InternalApi
 public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements DotStore<KeyStore<S>> {
 
     @Override

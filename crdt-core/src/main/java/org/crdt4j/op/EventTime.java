@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -14,6 +15,7 @@ import org.crdt4j.crdt.WireOutput;
  * @param time the explicit time, or the time that the operation has to be later than
  * @param isGiven whether the time is explicit
  */
+@InternalApi
 public record EventTime(HybridTimestamp time, boolean isGiven) {
 
     private static final EventTime NOW = new EventTime(HybridTimestamp.ZERO, false);

@@ -2,6 +2,7 @@
 package org.crdt4j.op;
 
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.crdt.WireFormat;
 
@@ -11,6 +12,7 @@ import org.crdt4j.crdt.WireFormat;
  * @param isEnabling whether it turns the flag on
  * @param observed the dots of the current operations that its author had seen
  */
+@InternalApi
 public record FlagOperation(boolean isEnabling, DotSet observed) {
 
     /**

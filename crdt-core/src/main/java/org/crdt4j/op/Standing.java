@@ -4,6 +4,7 @@ package org.crdt4j.op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the time of the operation
  * @param observed the times of the writes that its author had seen
  */
+@InternalApi
 public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
 
     /**

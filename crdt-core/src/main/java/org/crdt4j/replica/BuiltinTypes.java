@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.counter.GrowOnlyCounter;
@@ -61,6 +62,7 @@ import org.crdt4j.sketch.DistinctCount;
 import org.crdt4j.tree.MovableTree;
 
 /** The list of built-in types. A new type is registered here and nowhere else. */
+@InternalApi
 public final class BuiltinTypes {
 
     private static final String MAP_OF = "observed-remove-map(";

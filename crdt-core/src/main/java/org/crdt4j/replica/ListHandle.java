@@ -13,6 +13,8 @@ import org.crdt4j.sequence.EditableList;
 /**
  * Base class of the handles of lists. Thread-safe.
  *
+ * <p>Read the list through {@link #elements}, a live view. Take a {@link #snapshot} only if several reads must see the same state.
+ *
  * @param <T> the live list
  * @param <E> the elements; they must be immutable, and of a class that the codec knows
  */
@@ -114,16 +116,18 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     }
 
     /**
-     * Returns a live view, for code that takes a {@link List}.
+     * Returns a live view.
      *
-     * @return a read-only view; iterators, sublists and streams work on a snapshot
+     * @deprecated Use {@link #elements}, which does the same.
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public final List<E> view() {
         return elements();
     }
 
     /**
-     * Returns a live view; the same as {@link #view}.
+     * Returns a live view, for code that takes a {@link List}.
      *
      * @return a read-only view; iterators, sublists and streams work on a snapshot
      */

@@ -9,6 +9,8 @@ import org.crdt4j.crdt.MapChange;
 /**
  * Base class of the handles of maps. Thread-safe.
  *
+ * <p>Read the map through {@link #view}, a live view. Take a {@code snapshot()} only if several reads must see the same state.
+ *
  * @param <K> the keys
  * @param <V> the values, as they are read
  * @param <C> the change reports of a value

@@ -16,6 +16,21 @@ import org.crdt4j.replica.exchange.ExchangeFile;
 /**
  * Exchanges changes between replicas without a node, by messages over any transport or by files, and waits for them. Part of
  * {@link Replica}.
+ *
+ * <p>Most applications start a {@code GossipNode} of the module crdt-net and call none of the methods that send changes. Without a
+ * node, take {@link #deltasSince} and pass its messages to {@link Replica#receive}. The other ways are for special cases:
+ *
+ * <table class="striped">
+ * <caption>Ways to send changes</caption>
+ * <tr><th>If you</th><th>use</th></tr>
+ * <tr><td>know the version of the peer</td><td>{@link #deltasSince}</td></tr>
+ * <tr><td>know it, and the changes may not fit into memory</td><td>{@link #messagesSince}</td></tr>
+ * <tr><td>have a channel in both directions that may lose messages</td><td>{@link Replica#digest} at intervals</td></tr>
+ * <tr><td>also want each change to arrive at once</td><td>{@link #onPush}</td></tr>
+ * <tr><td>do both for a replica that may be restored from a backup</td><td>{@link #onConfirmedPush} instead</td></tr>
+ * <tr><td>write every change to a log, such as Kafka</td><td>{@link #onLocalEvent}</td></tr>
+ * <tr><td>have no connection</td><td>{@link #exportTo} and {@link #importFrom}</td></tr>
+ * </table>
  */
 public sealed interface ReplicaExchange permits Replica {
 

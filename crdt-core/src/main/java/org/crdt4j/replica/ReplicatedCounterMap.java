@@ -35,7 +35,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
      *
      * @param key the key
      * @return the count, 0 if the key is absent
-     * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #counts}
+     * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #view}
      */
     public long get(Object key) {
         Objects.requireNonNull(key, "key");
@@ -111,18 +111,25 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
         return object.ask(CounterMap::size);
     }
 
-    @Override
-    public Map<K, BigInteger> view() {
-        return counts();
-    }
-
     /**
-     * Returns a live view of the counts by key; the same as {@link #view}.
+     * Returns a live view of the counts by key.
      *
      * @return a read-only view; its key set, values and entry set are snapshots
      */
-    public Map<K, BigInteger> counts() {
+    @Override
+    public Map<K, BigInteger> view() {
         return new MapView<>(this::find, this::size, this::snapshot);
+    }
+
+    /**
+     * Returns a live view.
+     *
+     * @deprecated Use {@link #view}, which does the same.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
+    public Map<K, BigInteger> counts() {
+        return view();
     }
 
     private Optional<BigInteger> find(Object key) {

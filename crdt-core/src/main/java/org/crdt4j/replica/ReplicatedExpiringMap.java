@@ -111,18 +111,25 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
         return object.ask(ExpiringMap::size);
     }
 
-    @Override
-    public Map<K, V> view() {
-        return entries();
-    }
-
     /**
-     * Returns a live view of the entries that have not expired here; the same as {@link #view}.
+     * Returns a live view of the entries that have not expired here.
      *
      * @return a read-only view; its key set, values and entry set are snapshots
      */
-    public Map<K, V> entries() {
+    @Override
+    public Map<K, V> view() {
         return new MapView<>(this::get, this::size, this::snapshot);
+    }
+
+    /**
+     * Returns a live view.
+     *
+     * @deprecated Use {@link #view}, which does the same.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
+    public Map<K, V> entries() {
+        return view();
     }
 
     /**

@@ -117,16 +117,18 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     }
 
     /**
-     * Returns a live view of the items, for code that takes a {@link List}.
+     * Returns a live view.
      *
-     * @return a read-only view; iterators, sublists and streams see the items as they were when they were created
+     * @deprecated Use {@link #items}, which does the same.
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public List<E> view() {
         return items();
     }
 
     /**
-     * Returns a live view of the items of the visible posts, in order; the same as {@link #view}.
+     * Returns a live view of the items of the visible posts, in order.
      *
      * @return a read-only view; iterators and streams see the log as it was when they were created; positions change when posts arrive late
      */

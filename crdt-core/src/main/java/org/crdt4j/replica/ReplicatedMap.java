@@ -174,18 +174,25 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
         return object.ask(LastWriterWinsMap::size);
     }
 
-    @Override
-    public Map<K, V> view() {
-        return entries();
-    }
-
     /**
-     * Returns a live view of the entries; the same as {@link #view}.
+     * Returns a live view of the entries.
      *
      * @return a read-only view; its key set, values and entry set are snapshots, so an iteration sees one consistent state
      */
-    public Map<K, V> entries() {
+    @Override
+    public Map<K, V> view() {
         return new MapView<>(this::get, this::size, this::snapshot);
+    }
+
+    /**
+     * Returns a live view.
+     *
+     * @deprecated Use {@link #view}, which does the same.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
+    public Map<K, V> entries() {
+        return view();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Objects that are distributed over several replicas by name, for code that opens a replica on demand and closes it later. Handles and listeners
  * belong to an object, not to a replica, and continue with the next one. Thread-safe.
  */
+@InternalApi
 public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

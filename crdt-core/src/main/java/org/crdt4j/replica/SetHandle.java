@@ -18,6 +18,9 @@ import org.crdt4j.crdt.SetChange;
 /**
  * Base class of the handles of sets. Thread-safe.
  *
+ * <p>Read the set through {@link #elements}, a live view. Take a {@link #snapshot} only if several reads must see the same state.
+ * {@link #iterator} and {@link #stream} are shortcuts for those of the view.
+ *
  * @param <E> the elements; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
  */
 public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> implements Iterable<E>
@@ -135,16 +138,18 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     }
 
     /**
-     * Returns a live view, for code that takes a {@link Set}.
+     * Returns a live view.
      *
-     * @return a read-only view; iterators and streams see the set as it was when they were created
+     * @deprecated Use {@link #elements}, which does the same.
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // would need the annotations of Error Prone as a dependency
     public final Set<E> view() {
         return elements();
     }
 
     /**
-     * Returns a live view; the same as {@link #view}.
+     * Returns a live view, for code that takes a {@link Set}.
      *
      * @return a read-only view; iterators and streams see the set as it was when they were created
      */

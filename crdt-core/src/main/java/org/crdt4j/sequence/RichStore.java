@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -26,6 +27,7 @@ import org.crdt4j.crdt.WireFormat;
  * @param text the characters
  * @param marks the marks, each keyed by the event that created it
  */
+@InternalApi
 public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>> marks)
         implements DotStore<RichStore> {
 

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the other has not seen it, and is otherwise forgotten. A <b>partial</b> store, such as that of an insert or a removal, does not affect
  * elements that it does not list. A removed element loses its value but keeps its position, since it may have children.
  */
+@InternalApi
 public final class SequenceStore implements DotStore<SequenceStore> {
 
     /* Without an order, `elements` holds everything: this is the form of deltas, and of stores that were just decoded or joined. With an

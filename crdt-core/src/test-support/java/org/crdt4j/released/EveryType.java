@@ -42,6 +42,7 @@ import org.crdt4j.tree.MovableTree;
  * Changes and reads an object of each type, with values of each kind. Released versions run it too, and what it wrote with them is kept:
  * change no line, only add some.
  */
+@SuppressWarnings("deprecation") // also runs on 0.1.0, which has only the old names
 public final class EveryType {
     /** Leases end by the clock, so the clock stands. */
     private static final InstantSource TIME = InstantSource.fixed(Instant.parse("2026-12-21T00:00:00Z"));

@@ -9,6 +9,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 
 /** Calls only what was released, so it runs on the classes of any version. */
+@SuppressWarnings("deprecation") // also runs on 0.1.0, which has only the old names
 public final class ReplicaProgram implements AnyReplica {
     private final List<byte[]> pushed = new ArrayList<>();
     private Replica replica = EveryType.replica("closed").open();

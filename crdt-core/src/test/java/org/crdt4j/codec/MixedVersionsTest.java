@@ -49,7 +49,7 @@ final class MixedVersionsTest {
                     Replica.builder("old").codec(Old.CODEC).storage(storage).open()) {
                 bring(first, old);
                 assertEquals(
-                        Map.of("a", new Old.Item("tea", 1)), old.map("stock").entries());
+                        Map.of("a", new Old.Item("tea", 1)), old.map("stock").view());
                 old.<String, Old.Item>map("stock").put("b", new Old.Item("milk", 2));
                 old.checkpoint();
             }
@@ -59,7 +59,7 @@ final class MixedVersionsTest {
             }
             assertEquals(
                     Map.of("a", new New.Item("tea", 1, "green"), "b", new New.Item("milk", 2, "")),
-                    last.map("stock").entries());
+                    last.map("stock").view());
         }
     }
 
@@ -101,7 +101,7 @@ final class MixedVersionsTest {
                 assertEquals(0, replica.stats().divergences());
                 replica.close();
             }
-            assertEquals(expected, last.map("stock").entries(), "seed " + seed);
+            assertEquals(expected, last.map("stock").view(), "seed " + seed);
         }
     }
 

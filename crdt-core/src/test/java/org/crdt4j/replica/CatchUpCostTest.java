@@ -310,7 +310,7 @@ class CatchUpCostTest {
         });
         Talk.replies(eu, requests.get(requests.size() - 1)).forEach(us::receive);
         assertEquals(-99, us.counter("stock").value());
-        assertEquals(eu.map("order/0").entries(), us.map("order/0").entries());
-        assertEquals(eu.map("order/99").entries(), us.map("order/99").entries());
+        assertEquals(eu.map("order/0").view(), us.map("order/0").view());
+        assertEquals(eu.map("order/99").view(), us.map("order/99").view());
     }
 }

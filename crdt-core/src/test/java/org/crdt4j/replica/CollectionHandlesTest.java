@@ -134,7 +134,8 @@ class CollectionHandlesTest {
         ReplicatedList<String> list = replica.list("list");
         ReplicatedMovableList<String> movable = replica.movableList("movable");
         ReplicatedLog<String> log = replica.causalLog("log");
-        List<Collection<String>> views = List.of(set.view(), grown.view(), list.view(), movable.view(), log.view());
+        List<Collection<String>> views =
+                List.of(set.elements(), grown.elements(), list.elements(), movable.elements(), log.items());
         assertTrue(list.isEmpty() && movable.isEmpty() && log.isEmpty());
         set.add("x");
         grown.add("x");
@@ -196,7 +197,7 @@ class CollectionHandlesTest {
         ReplicatedLog<String> log = replica.causalLog("log");
         log.append("second", early.plusMillis(1), List.of());
         log.append("first", early, List.of());
-        assertEquals(List.of("first", "second"), log.view());
+        assertEquals(List.of("first", "second"), log.items());
         assertEquals(1, log.settled(early.plusMillis(1)).size());
         assertEquals(
                 early.toEpochMilli(), log.entries().get(0).time().toInstant().toEpochMilli());
@@ -229,5 +230,31 @@ class CollectionHandlesTest {
                     .getMessage();
             assertTrue(message.chars().noneMatch(Character::isISOControl), message);
         }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void deprecatedNames_areLiveViewsToo() {
+        Replica replica = Replica.builder("aliases").open();
+        var set = replica.set("set").view();
+        var list = replica.list("list").view();
+        var log = replica.causalLog("log").view();
+        var map = replica.map("map").entries();
+        var expiring = replica.expiringMap("expiring").entries();
+        var counters = replica.counterMap("counters").counts();
+
+        replica.set("set").add("a");
+        replica.list("list").add("b");
+        replica.causalLog("log").append("c");
+        replica.map("map").put("d", 1);
+        replica.expiringMap("expiring").put("e", 2, Duration.ofDays(1));
+        replica.counterMap("counters").increment("f", 3);
+
+        assertEquals(Set.of("a"), set);
+        assertEquals(List.of("b"), list);
+        assertEquals(List.of("c"), log);
+        assertEquals(Map.of("d", 1), map);
+        assertEquals(Map.of("e", 2), expiring);
+        assertEquals(Map.of("f", BigInteger.valueOf(3)), counters);
     }
 }

@@ -124,7 +124,7 @@ class CounterHandlesTest {
         ReplicatedCounterMap<String> inUs = us.counterMap("sold");
         List<Object> heard = new ArrayList<>();
         inUs.onChange(heard::add, event -> heard.add(event.change()));
-        Map<String, BigInteger> view = inUs.counts();
+        Map<String, BigInteger> view = inUs.view();
         inEu.increment("tea", 2);
         Talk.exchange(eu, us);
         inEu.remove("tea"); // at the same time ...

@@ -65,7 +65,7 @@ class ExpiringMapHandleTest {
         inUs.onChange(
                 now -> heard.add(now.keySet()),
                 event -> heard.add(event.change().removed().keySet()));
-        Map<String, String> view = inUs.entries();
+        Map<String, String> view = inUs.view();
         inEu.put("ann", "editing", LEASE);
         Talk.exchange(eu, us);
         assertEquals(Map.of("ann", "editing"), view);

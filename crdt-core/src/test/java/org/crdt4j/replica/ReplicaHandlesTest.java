@@ -141,7 +141,7 @@ class ReplicaHandlesTest {
                 () -> eu.counter("x").onChange(change -> {}),
                 () -> eu.counter("x").onChange(value -> {}, change -> {}),
                 () -> eu.map("x").put("k", 1),
-                () -> eu.map("x").entries().size(),
+                () -> eu.map("x").view().size(),
                 () -> eu.register("x").assign("v"),
                 () -> eu.register("x").toString(),
                 () -> eu.object("x", PnCounter.type()).update(counter -> counter.increment(1)))) {

@@ -180,7 +180,7 @@ class ReplicaThreadsTest {
 
     private Void read(AtomicInteger writing) {
         Set<String> tags = eu.<String>set("tags").elements();
-        Map<String, Integer> prices = eu.<String, Integer>map("prices").entries();
+        Map<String, Integer> prices = eu.<String, Integer>map("prices").view();
         VersionVector version = VersionVector.empty();
         do {
             assertPairs(tags);

@@ -79,7 +79,7 @@ class ReplicaViewsTest {
     void viewOfAMap_cannotBeChangedInAnyWay() {
         ReplicatedMap<String, Integer> prices = replica.map("prices");
         prices.put("apple", 1);
-        Map<String, Integer> view = prices.entries();
+        Map<String, Integer> view = prices.view();
         Map.Entry<String, Integer> entry = view.entrySet().iterator().next();
         assertThrows(UnsupportedOperationException.class, () -> entry.setValue(2));
         assertThrows(UnsupportedOperationException.class, () -> view.remove("apple"));
@@ -101,8 +101,8 @@ class ReplicaViewsTest {
         tags.addAll(List.of("a", "b"));
         prices.put("apple", 1);
         Stream<String> elements = tags.elements().stream();
-        Stream<String> keys = prices.entries().keySet().stream();
-        Stream<Integer> values = prices.entries().values().stream();
+        Stream<String> keys = prices.view().keySet().stream();
+        Stream<Integer> values = prices.view().values().stream();
         tags.add("c");
         prices.put("pear", 2);
         assertEquals(Set.of("a", "b"), elements.collect(Collectors.toSet()));
@@ -114,7 +114,7 @@ class ReplicaViewsTest {
     @Test
     void viewOfAMap_isLiveAndReadOnly() {
         ReplicatedMap<String, Integer> prices = replica.map("prices");
-        Map<String, Integer> view = prices.entries();
+        Map<String, Integer> view = prices.view();
         prices.put("apple", 1);
         prices.put("pear", 2);
         Map<String, Integer> snapshot = prices.snapshot();

@@ -144,7 +144,7 @@ class UnreadableObjectsTest {
         old.close();
         old = Replica.builder("new version now").codec(NEW).storage(storage).open();
         assertEquals(
-                Map.of("a", "plain", "b", new Order("b", 2)), old.map("orders").entries());
+                Map.of("a", "plain", "b", new Order("b", 2)), old.map("orders").view());
     }
 
     @Test
@@ -162,7 +162,7 @@ class UnreadableObjectsTest {
         Talk.among(old, third);
         assertEquals(
                 Map.of("b", new Order("b", 2), "c", new Order("c", 3)),
-                third.map("orders").entries());
+                third.map("orders").view());
         assertEquals(old.version(), third.version());
     }
 

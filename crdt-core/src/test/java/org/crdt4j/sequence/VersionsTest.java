@@ -57,7 +57,7 @@ class VersionsTest {
             ReplicatedList<Integer> list = replica.list("numbers");
             List<Integer> numbers = IntStream.range(0, 4_000).boxed().toList();
             list.addAll(numbers);
-            List<Integer> part = list.view().subList(1_000, 1_020);
+            List<Integer> part = list.elements().subList(1_000, 1_020);
 
             List<Integer> visited = new ArrayList<>();
             for (int number : list) {
@@ -72,7 +72,7 @@ class VersionsTest {
             assertEquals(numbers.subList(1_000, 1_020), part);
             assertEquals(list.snapshot(), list.stream().toList());
             assertThrows(UnsupportedOperationException.class, part::clear);
-            assertThrows(IndexOutOfBoundsException.class, () -> list.view().subList(0, 4_001));
+            assertThrows(IndexOutOfBoundsException.class, () -> list.elements().subList(0, 4_001));
         }
     }
 

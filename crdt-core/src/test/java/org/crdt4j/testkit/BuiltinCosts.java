@@ -201,7 +201,9 @@ final class BuiltinCosts {
 
     private static <H extends SetHandle<Integer>> CostLaws<H> setQueries(CostLaws<H> laws) {
         return laws.query("size and contains", set -> use(set.size(), set.isEmpty(), set.contains(7)))
-                .query("the view", set -> use(set.view().size(), set.view().contains(7)))
+                .query(
+                        "the view",
+                        set -> use(set.elements().size(), set.elements().contains(7)))
                 .query("the first element", set -> use(set.iterator().next()));
     }
 
@@ -401,8 +403,10 @@ final class BuiltinCosts {
         laws.query(
                         "the view",
                         list -> use(
-                                list.isEmpty(), list.view().size(), list.view().get(7)))
-                .query("a subList", list -> use(List.copyOf(list.view().subList(7, 27))))
+                                list.isEmpty(),
+                                list.elements().size(),
+                                list.elements().get(7)))
+                .query("a subList", list -> use(List.copyOf(list.elements().subList(7, 27))))
                 .query("the first element", list -> use(list.iterator().next()));
     }
 
@@ -411,7 +415,8 @@ final class BuiltinCosts {
         handle(CausalLog.type(), ReplicaObjects::<Integer>causalLog, ReplicatedLog::append)
                 .query(
                         "the view",
-                        log -> use(log.isEmpty(), log.view().size(), log.view().get(7)))
+                        log -> use(
+                                log.isEmpty(), log.items().size(), log.items().get(7)))
                 .query("the first element", log -> use(log.iterator().next()));
         type(Reservations.type(), (book, n) -> book.restock(2))
                 .change("reserve", (book, n) -> book.reserve(1))

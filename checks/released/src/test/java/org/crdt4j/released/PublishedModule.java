@@ -49,6 +49,15 @@ record PublishedModule(String name, Path sources) {
         return ApiJar.of(classes(), exportedPackages());
     }
 
+    /** Returns the source files of the exported packages. */
+    List<Path> exportedSources() throws IOException {
+        List<String> exported = exportedPackages();
+        return types().stream()
+                .filter(type -> exported.contains(type.getParent().toString().replace(File.separatorChar, '.')))
+                .map(sources::resolve)
+                .toList();
+    }
+
     /** A module without a descriptor exports everything. */
     private List<String> exportedPackages() throws IOException {
         for (Path directory : List.of(sources, sources.resolveSibling("module"))) {

@@ -29,7 +29,7 @@ final class ListenersCheck implements Checker {
                 sets.put(name, copy);
                 replica.set(name).onChange(copy::addAll, change -> apply(change.change(), copy));
             }
-            prices.putAll(replica.map("prices").entries());
+            prices.putAll(replica.map("prices").view());
             replica.map("prices").onChange(change -> {
                 change.change()
                         .added()
@@ -55,7 +55,7 @@ final class ListenersCheck implements Checker {
 
         boolean areRight() {
             return misfits == 0
-                    && prices.equals(replica.map("prices").entries())
+                    && prices.equals(replica.map("prices").view())
                     && SETS.stream()
                             .allMatch(name -> replica.set(name).snapshot().equals(sets.get(name)));
         }

@@ -71,7 +71,7 @@ final class EditorPage {
     /** Returns the content of a page. States are numbered, since answers and events may overtake each other. */
     synchronized Form state(boolean isLinked) {
         Form state = new Form().add("number", String.valueOf(++states)).add("linked", String.valueOf(isLinked));
-        Map<String, String> present = new TreeMap<>(writers.entries());
+        Map<String, String> present = new TreeMap<>(writers.view());
         text.update(
                 now -> { // changes nothing, but reads the text and the cursors at the same moment
                     state.add("text", now.value());

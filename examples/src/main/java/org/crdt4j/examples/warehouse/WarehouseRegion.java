@@ -99,7 +99,7 @@ public final class WarehouseRegion {
     /** Returns the missing units of the articles below zero, as this region knows them. */
     public SortedMap<String, Long> oversold() {
         SortedMap<String, Long> missing = new TreeMap<>();
-        for (String sku : openingStock.entries().keySet()) {
+        for (String sku : openingStock.view().keySet()) {
             long units = stock(sku);
             if (units < 0) {
                 missing.put(sku, -units);
@@ -143,6 +143,6 @@ public final class WarehouseRegion {
 
     /** Returns the units sold and returned in each country. */
     public SortedMap<String, SortedMap<String, UnitsMoved>> unitsByCountry() {
-        return journal.unitsByCountry(openingStock.entries().keySet());
+        return journal.unitsByCountry(openingStock.view().keySet());
     }
 }

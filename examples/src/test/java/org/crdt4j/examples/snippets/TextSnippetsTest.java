@@ -103,7 +103,7 @@ final class TextSnippetsTest {
     void cursor() throws Throwable {
         replica.onPush(other::receive);
         assertEquals(List.of("7"), Printed.by(this::showCursor));
-        String sent = (String) other.expiringMap("cursors").entries().get("ann");
+        String sent = (String) other.expiringMap("cursors").view().get("ann");
         assertEquals(7, other.text("notes").indexOf(Cursor.parse(sent)));
     }
 
