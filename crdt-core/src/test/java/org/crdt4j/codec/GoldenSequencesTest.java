@@ -50,13 +50,30 @@ class GoldenSequencesTest {
         assertGolden(Samples.ARRANGED, Sequence.<Object>type(), (list, replica) -> Samples.arrange(list));
     }
 
+    /** The list of the next test with the positions that 0.2.0 chooses, which are in the same format. */
+    @Test
+    void movableListOfTheRelease_isReadAndWrittenUnchanged() {
+        String stored =
+                "018c6d6f7661626c652d6c69737402000000000000000b0b020100050100000000000a11ce0001000500060100088280"
+                        + "c03e05020402010005000000060001000202816207010100070001000a0a816300030100090000000600010004000101"
+                        + "080705020402010105000001060001010202816207010101070001010a0a816300030101090000010600010104008762"
+                        + "30622e323a32876230622e323a31876230622e323a368761313163653a328761313163653a318761313163653a36";
+        MovableList<Object> list = MovableList.type().create(alice());
+
+        list.join(Codec.standard().decode(MovableList.type(), HexFormat.of().parseHex(stored)));
+
+        assertEquals(List.of(1, "c", "b", 1, "c", "b"), list.value());
+        assertEquals(stored, HexFormat.of().formatHex(Codec.standard().encode(MovableList.type(), list.state())));
+    }
+
     @Test
     void movableList() {
         assertGolden(
-                "02000000000000000b0b020100050100000000000a11ce0001000500060100088280c03e05020402010005000000"
-                        + "060001000202816207010100070001000a0a8163000301000900000006000100040001010807050204020101050000010600"
-                        + "01010202816207010101070001010a0a81630003010109000001060001010400876230622e323a32876230622e323a318762"
-                        + "30622e323a368761313163653a328761313163653a318761313163653a36",
+                "02000000000000000b0b020100050100000000000a11ce0001000500060100088280c03e050204020100050000000600"
+                        + "01000202816207010100070001000a0a8163000401000900000006000100048080808080808080280100000001010807"
+                        + "05020402010105000001060001010202816207010101070001010a0a8163000401010900000106000101048080808080"
+                        + "8080802801010000876230622e323a32876230622e323a31876230622e323a368761313163653a328761313163653a31"
+                        + "8761313163653a36",
                 MovableList.<Object>type(),
                 (list, replica) -> {
                     list.addAll(0, List.of("a", 1, "gone"));
