@@ -2,7 +2,9 @@
 package org.crdt4j.yjs;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reverses earlier edits, whatever has happened since: deletes what they wrote, and writes what they deleted again in its place. */
@@ -23,11 +25,13 @@ final class Reversal {
     }
 
     void reverse(History.Step step) {
+        Set<Item> types = new LinkedHashSet<>();
         step.inserted().forEach((client, ranges) -> {
             for (int r = 0; r < ranges.size(); r++) {
-                copies.follow(new Copies.Part(client, ranges.clock(r), ranges.end(r)), this::delete);
+                copies.follow(new Copies.Part(client, ranges.clock(r), ranges.end(r)), part -> delete(part, types));
             }
         });
+        types.forEach(type -> deleteIfEmpty(type, types));
         for (Removed removed : step.deleted()) {
             Place place = placeOf(removed);
             if (place != null) {
@@ -36,13 +40,34 @@ final class Reversal {
         }
     }
 
-    private void delete(Copies.Part part) {
-        /* the deleted item may be before the place of the last edit */
+    /* Shared types are only collected, since others may have written into them. */
+    private void delete(Copies.Part part, Set<Item> types) {
         ClientItems client = part.client();
-        for (int i = client.indexOf(part.clock()); i < client.size() && client.get(i).clock < part.end(); i++) {
-            forgetPosition(client.get(i).parent);
+        for (int clock = part.clock(); clock < part.end(); ) {
+            Item item = client.at(clock);
+            int end = Math.min(part.end(), item.end());
+            if (item.kind == Item.TYPE) {
+                types.add(item);
+            } else {
+                forgetPosition(item.parent); // the deleted item may be before the place of the last edit
+                store.delete(client, clock, end);
+            }
+            clock = end;
         }
-        store.delete(client, part.clock(), part.end());
+    }
+
+    /* What is left in a shared type was written by others, and keeps it and the types around it. */
+    private void deleteIfEmpty(Item type, Set<Item> written) {
+        for (Item item = type; item != null && written.contains(item) && isEmpty(item); item = item.parent().item) {
+            forgetPosition(item.parent);
+            store.delete(item.client, item.clock, item.end());
+        }
+    }
+
+    private static boolean isEmpty(Item type) {
+        return !type.deleted
+                && type.branch().length == 0
+                && type.branch().map.values().stream().allMatch(latest -> latest.deleted);
     }
 
     private static void forgetPosition(@Nullable Branch branch) {

@@ -3,12 +3,15 @@ package org.crdt4j.yjs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
@@ -57,6 +60,31 @@ final class UndoTest {
         document.apply(other.encode());
         document.undo();
         assertEquals(3, meta.get("a"));
+    }
+
+    @Test
+    void sharedTypeThatOthersHaveWrittenInto_stays() {
+        document.rememberEdits(10);
+        document.update(() -> {
+            document.map("cards").putMap("used").putText("title").insert(0, "new");
+            document.map("cards").putMap("unused").putText("title").insert(0, "new");
+        });
+        YDocument other = new YDocument(2);
+        other.apply(document.encode());
+        titleOfUsed(other).insert(3, " door");
+        document.apply(other.encode());
+
+        assertTrue(document.undo());
+        assertEquals(" door", titleOfUsed(document).value());
+        assertNull(document.map("cards").get("unused"));
+        assertTrue(document.redo());
+        assertEquals("new door", titleOfUsed(document).value());
+        assertNotNull(document.map("cards").get("unused"));
+    }
+
+    private static YText titleOfUsed(YDocument document) {
+        YMap card = (YMap) Objects.requireNonNull(document.map("cards").get("used"));
+        return (YText) Objects.requireNonNull(card.get("title"));
     }
 
     @Test
