@@ -133,7 +133,6 @@ public final class AntiEntropy {
      * Adds a peer that got a link, or a new one. The first digest is sent together with the link, not by this class; the peer gets a moment
      * to answer it before the next one.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void linked(ReplicaId peer, long now) {
@@ -141,11 +140,7 @@ public final class AntiEntropy {
         peers.put(peer, new PeerTimes(peer, now));
     }
 
-    /**
-     * Removes a peer that lost its link.
-     *
-     * @param peer the peer
-     */
+    /** Removes a peer that lost its link. */
     public void unlinked(ReplicaId peer) {
         PeerTimes gone = peers.remove(peer);
         if (gone != null && gone == source) {
@@ -243,7 +238,6 @@ public final class AntiEntropy {
     /**
      * Schedules a digest for a peer that has sent a delta whose predecessor is missing here.
      *
-     * @param peer the peer
      * @param now the time
      * @return whether the next deadline is earlier than before
      */
@@ -265,7 +259,6 @@ public final class AntiEntropy {
      * Schedules a digest for a peer that may have changes which are lost, or only still in transit. None is sent if the peer got one within
      * the last two delays: its own digest was then the reply, so it knows what is missing.
      *
-     * @param peer the peer
      * @param delay how long changes are in transit
      * @param now the time
      * @return whether the next deadline is earlier than before
@@ -283,7 +276,6 @@ public final class AntiEntropy {
     /**
      * Notes that a peer has been compared, because its digest or the end of its answer arrived.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void compared(ReplicaId peer, long now) {
@@ -302,7 +294,6 @@ public final class AntiEntropy {
     /**
      * Notes that a peer has completed its answer. A peer that had to wait for this is compared next.
      *
-     * @param peer the peer
      * @param now the time
      * @return whether the next deadline is earlier than before
      */
@@ -325,7 +316,6 @@ public final class AntiEntropy {
     /**
      * Notes that a part of an answer arrived and more will follow.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void answering(ReplicaId peer, long now) {

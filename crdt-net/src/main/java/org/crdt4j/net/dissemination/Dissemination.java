@@ -96,7 +96,6 @@ public final class Dissemination {
     /**
      * Adds a peer that got a link.
      *
-     * @param peer the peer
      * @param outbox the queue of messages to it
      */
     public void linked(ReplicaId peer, Outbox outbox) {
@@ -109,7 +108,6 @@ public final class Dissemination {
      * Pushes to a newly linked peer the local changes of the last moments, during which it had no link; a comparison would take several
      * more messages. Does nothing in a large cluster, where links change all the time.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void catchUp(ReplicaId peer, long now) {
@@ -122,7 +120,6 @@ public final class Dissemination {
     /**
      * Removes a peer that lost its link. Its last pushes may be incomplete, so pending follow-up digests become due at once.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void unlinked(ReplicaId peer, long now) {
@@ -310,7 +307,6 @@ public final class Dissemination {
     /**
      * Returns whether the tree needs the link to a peer.
      *
-     * @param peer the peer
      * @return true if either side has joined the tree at the other
      */
     public boolean isOfTree(ReplicaId peer) {

@@ -117,7 +117,6 @@ public final class FreshDeltas {
     /**
      * Returns whether a peer may lack only changes that are in transit to it.
      *
-     * @param peer the peer
      * @param seen the versions of the peer, when it last reported it, and of this node at that time
      * @param now the time
      * @return false if something was lost, too much is missing, or the link to the peer is fast

@@ -6,9 +6,6 @@ import java.util.Map;
 
 /**
  * A map that removes its oldest entry when it has more than a given number, so that peers cannot fill the memory. Not thread-safe.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 @SuppressWarnings("serial") // never serialised
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
@@ -33,8 +30,6 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     /**
      * Returns a map that removes the entry that was least recently read or written.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param limit the maximum number of entries
      * @return an empty map
      */

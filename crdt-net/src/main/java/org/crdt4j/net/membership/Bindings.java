@@ -48,7 +48,6 @@ public final class Bindings {
      * Binds a peer that has no conflict.
      *
      * @param fingerprint the fingerprint of its certificate; null if it has none, which binds nothing
-     * @param peer its identity
      */
     public void bind(@Nullable String fingerprint, Identity peer) {
         if (fingerprint != null) {
@@ -59,11 +58,7 @@ public final class Bindings {
         }
     }
 
-    /**
-     * Removes the binding of a name, so that a replica that lost its storage can return with a new identity.
-     *
-     * @param name the name of the replica
-     */
+    /** Removes the binding of a name, so that a replica that lost its storage can return with a new identity. */
     public void forget(String name) {
         Long id = owners.get(name(name));
         if (id != null) {

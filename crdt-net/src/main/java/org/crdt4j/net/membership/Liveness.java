@@ -138,7 +138,6 @@ public final class Liveness {
      *
      * @param links how many links the node has
      * @param now the time
-     * @return the action
      */
     public Due check(int links, long now) {
         if (!established) {

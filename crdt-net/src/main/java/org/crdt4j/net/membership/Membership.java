@@ -95,8 +95,6 @@ public final class Membership {
     /**
      * Notes that a peer got a link and has proven its identity.
      *
-     * @param peer the peer
-     * @param name its name
      * @param dialed whether this node dialed; it then requests the peer's table
      * @param now the time
      */
@@ -111,7 +109,6 @@ public final class Membership {
     /**
      * Notes the round-trip time that the handshake with a peer has shown.
      *
-     * @param peer the peer
      * @param took how long the peer took to answer
      */
     public void greeted(ReplicaId peer, long took) {
@@ -124,7 +121,6 @@ public final class Membership {
     /**
      * Returns the round-trip time to a peer.
      *
-     * @param peer the peer
      * @return the time, 0 if unknown
      */
     public long roundTrip(ReplicaId peer) {
@@ -143,7 +139,6 @@ public final class Membership {
     /**
      * Notes that a peer lost its link.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void unlinked(ReplicaId peer, long now) {
@@ -157,8 +152,6 @@ public final class Membership {
 
     /**
      * Notes that a link was closed because one end did not need it, which says nothing about the health of the peer.
-     *
-     * @param peer the peer
      */
     public void released(ReplicaId peer) {
         sessions.close(peer);
@@ -168,7 +161,6 @@ public final class Membership {
     /**
      * Has a member probed through other nodes, because it cannot be reached at its address.
      *
-     * @param member the member
      * @param now the time
      */
     public void unreachable(ReplicaId member, long now) {
@@ -182,7 +174,6 @@ public final class Membership {
     /**
      * Notes that a message of any kind arrived from a peer.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void heard(ReplicaId peer, long now) {
@@ -195,8 +186,6 @@ public final class Membership {
     /**
      * Sends a peer that pings, and that is not known as alive, its recorded state, so that it can refute it. The ping itself is not
      * answered here.
-     *
-     * @param peer the peer
      */
     public void pinged(ReplicaId peer) {
         Rumour belief = belief(peer);
@@ -209,7 +198,6 @@ public final class Membership {
      * Processes the answer of a peer to a ping, of this protocol or another.
      *
      * @param from the peer
-     * @param token the token of the ping
      */
     public void answered(ReplicaId from, long token) {
         prober.answered(from, token);
@@ -219,7 +207,6 @@ public final class Membership {
      * Processes the request of a peer to ping another member.
      *
      * @param from the peer
-     * @param request the request
      * @param now the time
      */
     public void asked(ReplicaId from, LinkMessage.PingRequest request, long now) {
@@ -239,7 +226,6 @@ public final class Membership {
      * Processes the rumours sent by a peer.
      *
      * @param from the peer
-     * @param rumours the rumours
      * @param now the time
      */
     public void told(ReplicaId from, Rumours rumours, long now) {
@@ -369,11 +355,7 @@ public final class Membership {
 
     // --- results
 
-    /**
-     * Takes the findings since the last call, in order.
-     *
-     * @return the findings
-     */
+    /** Takes the findings since the last call, in order. */
     public List<MembershipEvent> take() {
         if (findings.isEmpty()) {
             return List.of();
@@ -383,11 +365,7 @@ public final class Membership {
         return taken;
     }
 
-    /**
-     * Returns the state that this node reports about itself.
-     *
-     * @return the state
-     */
+    /** Returns the state that this node reports about itself. */
     public Rumour self() {
         return beliefs.self();
     }
@@ -404,7 +382,6 @@ public final class Membership {
     /**
      * Returns the known state of one other member.
      *
-     * @param member the member
      * @return the state, or null if the member is unknown
      */
     public @Nullable Rumour belief(ReplicaId member) {
@@ -428,7 +405,6 @@ public final class Membership {
     /**
      * Returns whether it is uncertain that a member is alive.
      *
-     * @param member the member
      * @return true if its link is gone, and it has neither returned nor been declared dead
      */
     public boolean isMissed(ReplicaId member) {

@@ -27,17 +27,11 @@ public sealed interface MembershipEvent {
      */
     record Changed(@Nullable MemberState before, Rumour after) implements MembershipEvent {}
 
-    /**
-     * A member has been removed from the table.
-     *
-     * @param member the member
-     */
+    /** A member has been removed from the table. */
     record Forgotten(ReplicaId member) implements MembershipEvent {}
 
     /**
      * The link to a member has stalled for long. A new connection need not wait for the packets that the old one has to retransmit.
-     *
-     * @param member the member
      */
     record StoodStill(ReplicaId member) implements MembershipEvent {}
 

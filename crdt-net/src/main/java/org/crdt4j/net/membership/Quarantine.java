@@ -27,7 +27,6 @@ public final class Quarantine {
     /**
      * Refuses a peer from now on.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void add(ReplicaId peer, long now) {
@@ -37,7 +36,6 @@ public final class Quarantine {
     /**
      * Returns whether a peer is refused.
      *
-     * @param peer the peer
      * @param now the time
      * @return true until its time is over
      */

@@ -43,7 +43,6 @@ public final class Roster<L> {
         /**
          * The link must be closed.
          *
-         * @param reason the reason
          * @param <L> a link
          */
         record Refused<L>(RejectReason reason) implements Admission<L> {}
@@ -75,10 +74,8 @@ public final class Roster<L> {
     /**
      * Decides on a link whose peer has identified itself, and adds the link if it is accepted.
      *
-     * @param link the link
      * @param dialed whether this node dialed
      * @param attempt the number of the attempt, as counted by the node that dialed
-     * @param peer the identity of the peer
      * @param now the time
      * @return the decision
      */
@@ -102,8 +99,6 @@ public final class Roster<L> {
     /**
      * Removes a link, if it is the current one of its peer.
      *
-     * @param link the link
-     * @param peer its peer
      * @return whether the peer now has no link
      */
     public boolean leave(L link, Identity peer) {
@@ -158,7 +153,6 @@ public final class Roster<L> {
     /**
      * Refuses all peers with a name from now on.
      *
-     * @param name the name
      * @return the links to close
      */
     public List<L> cut(String name) {
@@ -185,11 +179,7 @@ public final class Roster<L> {
         cutIds.remove(peer);
     }
 
-    /**
-     * Accepts the peers with a name again.
-     *
-     * @param name the name
-     */
+    /** Accepts the peers with a name again. */
     public void heal(String name) {
         cutNames.remove(name);
     }
@@ -233,7 +223,6 @@ public final class Roster<L> {
      * Returns whether a peer was cut off on purpose.
      *
      * @param peer its identity
-     * @param name its name
      * @return whether it was cut by identity, by name, or with all peers
      */
     public boolean isCut(ReplicaId peer, String name) {

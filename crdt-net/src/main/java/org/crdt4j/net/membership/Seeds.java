@@ -114,7 +114,6 @@ public final class Seeds<A> {
     /**
      * Adds an address of a member that was learned from gossip, in place of the member's previous one.
      *
-     * @param member the member
      * @param address where it is said to listen
      * @param most how many learned addresses there may be
      * @param dueAt when to dial it
@@ -131,11 +130,7 @@ public final class Seeds<A> {
         }
     }
 
-    /**
-     * Removes the learned address of a member.
-     *
-     * @param member the member
-     */
+    /** Removes the learned address of a member. */
     public void forget(ReplicaId member) {
         seeds.values().removeIf(seed -> seed.gossiped && member.equals(seed.peer));
     }
@@ -159,7 +154,6 @@ public final class Seeds<A> {
     /**
      * Returns which member listens at an address.
      *
-     * @param address the address
      * @return the member that answered there or is said to listen there; null if unknown
      */
     public @Nullable ReplicaId peer(A address) {
@@ -170,7 +164,6 @@ public final class Seeds<A> {
     /**
      * Returns which member is said to listen at a learned address.
      *
-     * @param address the address
      * @return the member, or null if the address was not learned from gossip
      */
     public @Nullable ReplicaId heardOf(A address) {
@@ -206,7 +199,6 @@ public final class Seeds<A> {
     /**
      * Processes the lookup of a name that is being dialed.
      *
-     * @param name the name
      * @param found the addresses that it resolves to, at least one
      * @param now the time
      * @return whether to dial the name itself; if not, this attempt is over
@@ -322,7 +314,6 @@ public final class Seeds<A> {
      * Notes which peer answered at an address. A learned address is removed if it belongs to another member than expected.
      *
      * @param address the address that was dialed
-     * @param peer the peer that answered
      */
     public void answered(A address, ReplicaId peer) {
         Seed<A> seed = seeds.get(address);
@@ -336,7 +327,6 @@ public final class Seeds<A> {
     /**
      * Notes that a peer got a link, whichever side dialed.
      *
-     * @param peer the peer
      * @param now the time
      */
     public void linked(ReplicaId peer, long now) {
@@ -351,7 +341,6 @@ public final class Seeds<A> {
     /**
      * Schedules the next attempts for the addresses of a peer that lost its link.
      *
-     * @param peer the peer
      * @param now the time
      * @return how many addresses will be dialed again
      */
@@ -376,7 +365,6 @@ public final class Seeds<A> {
     /**
      * Postpones dialing a peer that has enough links.
      *
-     * @param peer the peer
      * @param until the earliest time to dial it again
      */
     public void rest(ReplicaId peer, long until) {

@@ -135,8 +135,6 @@ public final class Frame {
     /**
      * Encodes bytes of any length, in several frames if one would be too large.
      *
-     * @param kind the kind of the bytes
-     * @param body the bytes
      * @param frames receives the frames in order
      * @param <E> the exception that it may throw
      * @throws E if it does
@@ -153,8 +151,6 @@ public final class Frame {
     /**
      * Encodes an identity; equal identities give equal bytes. A connection vouches for these bytes before a greeting is read.
      *
-     * @param identity the identity
-     * @return the bytes
      * @throws IllegalArgumentException if a name is too long
      */
     public static byte[] introduction(Identity identity) {
@@ -172,7 +168,6 @@ public final class Frame {
         /**
          * Consumes a frame.
          *
-         * @param frame the bytes
          * @throws E if it cannot
          */
         void accept(byte[] frame) throws E;
@@ -182,7 +177,6 @@ public final class Frame {
      * Checks the length of a name.
      *
      * @param what what the name denotes, for the message of the exception
-     * @param name the name
      * @throws IllegalArgumentException if it is too long to be sent
      */
     public static void checkName(String what, String name) {

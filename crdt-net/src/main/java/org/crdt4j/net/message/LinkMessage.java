@@ -60,20 +60,12 @@ public sealed interface LinkMessage {
             this.body = body;
         }
 
-        /**
-         * Returns the kind of the bytes.
-         *
-         * @return the kind
-         */
+        /** Returns the kind of the bytes. */
         public Kind kind() {
             return kind;
         }
 
-        /**
-         * Returns the bytes themselves, not a copy.
-         *
-         * @return the bytes
-         */
+        /** Returns the bytes themselves, not a copy. */
         public byte[] body() {
             return body;
         }
@@ -145,7 +137,6 @@ public sealed interface LinkMessage {
         /**
          * Creates a step.
          *
-         * @param step the step
          * @param body its content; not copied
          */
         public Handshake(Step step, byte[] body) {
@@ -153,11 +144,7 @@ public sealed interface LinkMessage {
             this.body = body;
         }
 
-        /**
-         * Returns which step this is.
-         *
-         * @return the step
-         */
+        /** Returns which step this is. */
         public Step step() {
             return step;
         }
@@ -199,11 +186,7 @@ public sealed interface LinkMessage {
      */
     record PingRequest(long token, ReplicaId target) implements LinkMessage {}
 
-    /**
-     * The answer to {@link PingRequest} if the member does not answer this node either.
-     *
-     * @param token the token of the request
-     */
+    /** The answer to {@link PingRequest} if the member does not answer this node either. */
     record Nack(long token) implements LinkMessage {}
 
     /**
@@ -297,10 +280,6 @@ public sealed interface LinkMessage {
     /** The last message of a side that closes the connection regularly. */
     record Bye() implements LinkMessage {}
 
-    /**
-     * The last message of a side that refuses the other.
-     *
-     * @param reason the reason
-     */
+    /** The last message of a side that refuses the other. */
     record Reject(RejectReason reason) implements LinkMessage {}
 }

@@ -21,11 +21,7 @@ public final class RefusedException extends Exception {
         this.reason = reason;
     }
 
-    /**
-     * Returns the reason under which the refusal is counted.
-     *
-     * @return the reason
-     */
+    /** Returns the reason under which the refusal is counted. */
     public RejectReason reason() {
         return reason;
     }

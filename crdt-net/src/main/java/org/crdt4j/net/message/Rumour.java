@@ -33,7 +33,6 @@ public record Rumour(
     /**
      * Returns whether this rumour takes precedence over another about the same member.
      *
-     * @param other the other
      * @return true if its incarnation is higher, or equal and its state later
      */
     public boolean overrules(Rumour other) {
@@ -63,7 +62,6 @@ public record Rumour(
     /**
      * Returns a copy with another address.
      *
-     * @param newAddress the address
      * @return the rumour
      */
     public Rumour at(String newAddress) {

@@ -26,7 +26,6 @@ public interface CrdtMetrics {
     /**
      * Adds all meters of a node and its replica, once each. Afterwards they cost nothing except when a value is read.
      *
-     * @param node the node
      * @param metrics receives them
      */
     static void bind(GossipNode node, CrdtMetrics metrics) {

@@ -22,15 +22,7 @@ public record Meter(String name, Kind kind, String unit, String description, Map
         GAUGE
     }
 
-    /**
-     * Copies the tags.
-     *
-     * @param name its name, such as {@code crdt4j.node.bytes.in}
-     * @param kind whether it only increases
-     * @param unit what is counted, such as {@code bytes}
-     * @param description its meaning in a sentence
-     * @param tags what distinguishes it from other meters of the same name, such as the reason of a refusal
-     */
+    /** Copies the tags. */
     public Meter {
         tags = Map.copyOf(tags);
     }

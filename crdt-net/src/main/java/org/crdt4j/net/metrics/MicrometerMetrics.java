@@ -41,8 +41,6 @@ public final class MicrometerMetrics implements CrdtMetrics, AutoCloseable {
     /**
      * Registers all meters of a node.
      *
-     * @param node the node
-     * @param registry the registry
      * @return removes the meters when it is closed; need not be kept for them to work
      * @throws IllegalStateException if this node's meters are in the registry already
      */

@@ -72,7 +72,6 @@ public final class GossipNode implements AutoCloseable {
      * Returns a builder for a node.
      *
      * @param replica the replica to connect; must be open as long as the node is
-     * @return the builder
      */
     public static Builder builder(Replica replica) {
         return new Builder(Participant.of(replica));
@@ -225,7 +224,6 @@ public final class GossipNode implements AutoCloseable {
          *
          * @param host the interface
          * @param port the port, 0 to let the system choose
-         * @return this builder
          */
         public Builder listen(String host, int port) {
             listen = new PeerAddress(host, port);
@@ -238,7 +236,6 @@ public final class GossipNode implements AutoCloseable {
          *
          * @param host the host, as seen by others
          * @param port the port, as seen by others
-         * @return this builder
          */
         public Builder advertise(String host, int port) {
             advertised = new PeerAddress(host, port);
@@ -249,7 +246,6 @@ public final class GossipNode implements AutoCloseable {
          * Adds addresses of other nodes. The node's own address is ignored, so all nodes can have the same list.
          *
          * @param addresses as {@code host:port} or {@code [ipv6]:port}
-         * @return this builder
          */
         public Builder seeds(String... addresses) {
             return seeds(Arrays.asList(addresses));
@@ -259,7 +255,6 @@ public final class GossipNode implements AutoCloseable {
          * Adds addresses of other nodes.
          *
          * @param addresses as {@code host:port} or {@code [ipv6]:port}
-         * @return this builder
          */
         public Builder seeds(List<String> addresses) {
             addresses.stream().map(PeerAddress::parse).forEach(seeds::add);
@@ -270,7 +265,6 @@ public final class GossipNode implements AutoCloseable {
          * Sets the name of the cluster, by default "crdt4j". Nodes of different clusters refuse each other.
          *
          * @param newCluster up to 255 bytes in UTF-8
-         * @return this builder
          */
         public Builder cluster(String newCluster) {
             cluster = Objects.requireNonNull(newCluster, "cluster");
@@ -282,7 +276,6 @@ public final class GossipNode implements AutoCloseable {
          * as much. This bounds how long a lost push stays missing.
          *
          * @param newInterval the time between two rounds
-         * @return this builder
          */
         public Builder interval(Duration newInterval) {
             boolean extreme = newInterval.compareTo(Duration.ofDays(365)) > 0;
@@ -294,7 +287,6 @@ public final class GossipNode implements AutoCloseable {
          *
          * @param newInterval the time between two rounds while things change
          * @param longest the longest such time, reached when nothing has changed for long
-         * @return this builder
          */
         public Builder interval(Duration newInterval, Duration longest) {
             interval = newInterval;
@@ -307,8 +299,6 @@ public final class GossipNode implements AutoCloseable {
          * one second. About half of it is random.
          *
          * @param first the wait after the first failure
-         * @param longest the longest wait
-         * @return this builder
          */
         public Builder reconnect(Duration first, Duration longest) {
             firstReconnect = first;
@@ -316,23 +306,13 @@ public final class GossipNode implements AutoCloseable {
             return this;
         }
 
-        /**
-         * Sets the timeouts of the node.
-         *
-         * @param newTimers the timers
-         * @return this builder
-         */
+        /** Sets the timeouts of the node. */
         public Builder timers(NodeTimers newTimers) {
             timers = Objects.requireNonNull(newTimers, "timers");
             return this;
         }
 
-        /**
-         * Sets the limits of the node.
-         *
-         * @param newLimits the limits
-         * @return this builder
-         */
+        /** Sets the limits of the node. */
         public Builder limits(NodeLimits newLimits) {
             limits = Objects.requireNonNull(newLimits, "limits");
             return this;
@@ -345,7 +325,6 @@ public final class GossipNode implements AutoCloseable {
          * names are not checked. The node may then use any address.
          *
          * @param context initialised with a key manager and a trust manager
-         * @return this builder
          */
         public Builder tls(SSLContext context) {
             tls = Objects.requireNonNull(context, "context");
@@ -357,7 +336,6 @@ public final class GossipNode implements AutoCloseable {
          * any address.
          *
          * @param secret at least 16 bytes, preferably 32 random ones; not a password, which can be guessed
-         * @return this builder
          */
         public Builder secret(byte[] secret) {
             return secrets(KeyRing.of(secret));
@@ -367,7 +345,6 @@ public final class GossipNode implements AutoCloseable {
          * Like {@link #secret}, with secrets that can be replaced while the node runs.
          *
          * @param ring the secrets; a peer must know one of them
-         * @return this builder
          */
         public Builder secrets(KeyRing ring) {
             secrets = Objects.requireNonNull(ring, "ring");
@@ -377,20 +354,13 @@ public final class GossipNode implements AutoCloseable {
         /**
          * Lets the node use plain TCP with any address: anyone with access to the port or the network can read and change all data. Only
          * for networks in which every process is trusted.
-         *
-         * @return this builder
          */
         public Builder insecure() {
             insecure = true;
             return this;
         }
 
-        /**
-         * Sets how nodes are connected, by default plain TCP on the loopback interface.
-         *
-         * @param newTransport the transport
-         * @return this builder
-         */
+        /** Sets how nodes are connected, by default plain TCP on the loopback interface. */
         public Builder transport(Transport newTransport) {
             transport = Objects.requireNonNull(newTransport, "transport");
             return this;
@@ -422,19 +392,13 @@ public final class GossipNode implements AutoCloseable {
          * it calls listeners, and two for each connection.
          *
          * @param newThreads creates threads without starting them
-         * @return this builder
          */
         public Builder threads(ThreadFactory newThreads) {
             threads = Objects.requireNonNull(newThreads, "threads");
             return this;
         }
 
-        /**
-         * Adds a listener for the links of the node and the members of its cluster.
-         *
-         * @param listener the listener
-         * @return this builder
-         */
+        /** Adds a listener for the links of the node and the members of its cluster. */
         public Builder listener(NodeListener listener) {
             listeners.add(Objects.requireNonNull(listener, "listener"));
             return this;
@@ -444,7 +408,6 @@ public final class GossipNode implements AutoCloseable {
          * Sets the source of jitter and of the choice of peers, for repeatable tests.
          *
          * @param newRandom the source; used by one thread at a time
-         * @return this builder
          */
         public Builder random(RandomGenerator newRandom) {
             random = Objects.requireNonNull(newRandom, "random");
@@ -454,7 +417,6 @@ public final class GossipNode implements AutoCloseable {
         /**
          * Starts the node: it listens when this returns, and dials its seeds.
          *
-         * @return the node
          * @throws IllegalStateException if an address is outside the loopback interface and the transport does not encrypt
          * @throws UncheckedIOException if it cannot listen
          */

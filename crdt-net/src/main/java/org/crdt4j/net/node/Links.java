@@ -68,8 +68,6 @@ public final class Links {
     /**
      * Removes the binding of a name to its replica. A node accepts a certificate only from the replica with which it first saw it; a
      * replica that has lost its storage returns with a new identity, and is accepted again after this call.
-     *
-     * @param name the name of the replica
      */
     public void forget(String name) {
         driver.step((engine, now) -> engine.forget(name));

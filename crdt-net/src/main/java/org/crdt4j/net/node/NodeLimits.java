@@ -29,21 +29,7 @@ public record NodeLimits(
         int members,
         int mesh) {
 
-    /**
-     * Checks the limits.
-     *
-     * @param pending connections that have not completed their handshake
-     * @param peers linked peers at a time
-     * @param messageBytes the most bytes of one message between replicas
-     * @param queuedPushes how many fresh deltas wait for one peer before a digest replaces them
-     * @param queuedBytes the most bytes of these deltas
-     * @param queuedAnswers how many answers wait for one peer; each is created while it is sent, and takes little memory before
-     * @param unfinishedBytes the most bytes of fragmented messages that are incomplete or being processed, of all peers
-     * @param acceptBurst how many connections one source may open at once
-     * @param acceptsPerSecond how many connections it may open per second after that
-     * @param members how many other members of the cluster are remembered
-     * @param mesh up to how many other members the node keeps a link to each; 0: it dials only its seeds
-     */
+    /** Checks the limits. */
     public NodeLimits {
         if (pending < 1 || peers < 1 || messageBytes < 1 || queuedPushes < 1 || queuedBytes < 1 || queuedAnswers < 1) {
             throw new IllegalArgumentException("every limit must be at least 1");
@@ -65,8 +51,6 @@ public record NodeLimits(
      * Returns the default limits: 64 pending connections, 128 peers, 64 MiB per message; for each peer 8,192 pushes with up to 4 MiB, and
      * 64 answers; 128 MiB of incomplete messages; 256 connections of one source at once, and 64 per second after that; 16,384 members, and
      * a link to each of up to 32.
-     *
-     * @return the limits
      */
     public static NodeLimits standard() {
         return new NodeLimits(64, 128, 64 << 20, 8192, 4 << 20, 64, 128 << 20, 256, 64, 16_384, 32);
@@ -77,7 +61,6 @@ public record NodeLimits(
      *
      * @param newPending how many may be in their handshake
      * @param newPeers how many peers may be linked
-     * @return the limits
      */
     public NodeLimits withConnections(int newPending, int newPeers) {
         return new NodeLimits(
@@ -120,7 +103,6 @@ public record NodeLimits(
      *
      * @param newPushes how many fresh deltas wait for one peer
      * @param newBytes the most bytes of these deltas
-     * @return the limits
      */
     public NodeLimits withQueues(int newPushes, int newBytes) {
         return new NodeLimits(
@@ -141,7 +123,6 @@ public record NodeLimits(
      * Returns a copy with another limit for incomplete messages.
      *
      * @param newUnfinishedBytes the most bytes of all peers together, at least the size of one message
-     * @return the limits
      */
     public NodeLimits withUnfinishedBytes(long newUnfinishedBytes) {
         return new NodeLimits(
@@ -185,7 +166,6 @@ public record NodeLimits(
      *
      * @param newMembers how many other members are remembered
      * @param newMesh up to how many of them the node keeps a link to each; 0: it dials only its seeds
-     * @return the limits
      */
     public NodeLimits withMembers(int newMembers, int newMesh) {
         return new NodeLimits(

@@ -48,7 +48,6 @@ public interface NodeListener {
     /**
      * Called when this node refuses bytes, a peer or a connection.
      *
-     * @param reason the reason
      * @param remote the address of the other end
      */
     default void rejected(RejectReason reason, String remote) {}

@@ -30,20 +30,7 @@ public record NodeStats(
         Map<RejectReason, Long> rejects,
         Map<RejectReason, Long> rejectedBy) {
 
-    /**
-     * Copies the maps.
-     *
-     * @param bytesIn bytes received over all connections
-     * @param bytesOut bytes sent over all connections
-     * @param messagesIn messages between replicas that were received
-     * @param messagesOut messages between replicas that were sent
-     * @param digestsOut how many of these were digests
-     * @param collapses fresh deltas and answers that did not fit into the queue of a peer and were replaced by a digest
-     * @param reconnects how often an earlier peer was linked again, whichever side dialed
-     * @param membership the counters for the members of the cluster
-     * @param rejects refusals by this node, by reason; reasons that did not occur are absent
-     * @param rejectedBy refusals of this node reported by peers, by reason
-     */
+    /** Copies the maps. */
     public NodeStats {
         rejects = Map.copyOf(rejects);
         rejectedBy = Map.copyOf(rejectedBy);
@@ -52,7 +39,6 @@ public record NodeStats(
     /**
      * Returns how often this node refused for one reason.
      *
-     * @param reason the reason
      * @return the number
      */
     public long rejects(RejectReason reason) {

@@ -27,19 +27,7 @@ public record NodeTimers(
         Duration probe,
         Duration forget) {
 
-    /**
-     * Checks that each is positive, and that a peer has time to answer a ping.
-     *
-     * @param connect how long to wait for a connection when dialing
-     * @param handshake how long the handshake of a new connection may take
-     * @param ping the silence after which a peer is pinged
-     * @param silence the silence after which a link is closed; longer than {@code ping}
-     * @param write how long a peer may accept no bytes before its link is closed
-     * @param close how long {@link GossipNode#close()} waits for queued messages to be sent
-     * @param quarantine how long a peer that has sent damaged bytes is refused
-     * @param probe the interval between two probes of members; a member has two fifths of it to answer
-     * @param forget how long a member that is dead or has left is remembered; at least {@code probe}
-     */
+    /** Checks that each is positive, and that a peer has time to answer a ping. */
     public NodeTimers {
         positive("connect", connect);
         positive("handshake", handshake);
@@ -60,8 +48,6 @@ public record NodeTimers(
     /**
      * Returns the default timers: connect 3 s, handshake 5 s, ping 3 s, silence 10 s, write 10 s, close 2 s, quarantine 30 s, probe 500 ms,
      * forget 1 h.
-     *
-     * @return the timers
      */
     public static NodeTimers standard() {
         return new NodeTimers(

@@ -19,7 +19,6 @@ public final class Hkdf {
      * Extracts a key.
      *
      * @param salt need not be secret; empty means {@value #HASH} zeros
-     * @param material the key material
      * @return {@value #HASH} bytes
      */
     public static byte[] extract(byte[] salt, byte[] material) {

@@ -31,7 +31,6 @@ public final class Sealer {
      * @param bytes the array that contains the data
      * @param offset the index of its first byte
      * @param length the number of bytes, from 1 to {@value #LIMIT}
-     * @return the record
      */
     public byte[] seal(byte[] bytes, int offset, int length) {
         if (length < 1 || length > LIMIT) {

@@ -71,11 +71,7 @@ public final class SecretHandshake {
         hello = concat(own, exchange.share(), hash(introduction));
     }
 
-    /**
-     * Returns the first message, sent by the side that dialed.
-     *
-     * @return the message
-     */
+    /** Returns the first message, sent by the side that dialed. */
     public LinkMessage begin() {
         return new Handshake(Handshake.Step.CHALLENGE, hello);
     }
@@ -83,7 +79,6 @@ public final class SecretHandshake {
     /**
      * Processes a message of the other side.
      *
-     * @param message the message
      * @return the reply; null if there is none
      * @throws RefusedException if the other side does not know a secret, or violates the protocol
      */
@@ -119,20 +114,12 @@ public final class SecretHandshake {
         return master != null;
     }
 
-    /**
-     * Creates the sealer for outgoing data. Each call starts again with the same keys, so call it only once.
-     *
-     * @return the sealer
-     */
+    /** Creates the sealer for outgoing data. Each call starts again with the same keys, so call it only once. */
     public Sealer sealer() {
         return new Sealer(expand(dialed ? DIALER_SEALS : ACCEPTOR_SEALS));
     }
 
-    /**
-     * Creates the opener for incoming data.
-     *
-     * @return the opener
-     */
+    /** Creates the opener for incoming data. */
     public Opener opener() {
         return new Opener(expand(dialed ? ACCEPTOR_SEALS : DIALER_SEALS));
     }

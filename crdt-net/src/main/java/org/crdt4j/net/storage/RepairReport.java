@@ -15,15 +15,7 @@ import java.util.Objects;
  */
 public record RepairReport(Path file, long offset, long keptRecords, long lostRecords, Path original) {
 
-    /**
-     * Refuses null.
-     *
-     * @param file the journal that was damaged
-     * @param offset where the damage begins, in bytes
-     * @param keptRecords how many records before the damage were kept
-     * @param lostRecords how many intact records after the damage were discarded
-     * @param original a copy of the damaged journal
-     */
+    /** Refuses null. */
     public RepairReport {
         Objects.requireNonNull(file, "file");
         Objects.requireNonNull(original, "original");

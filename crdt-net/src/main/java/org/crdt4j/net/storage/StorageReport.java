@@ -15,14 +15,7 @@ import java.util.Optional;
  */
 public record StorageReport(boolean cleanlyClosed, long records, boolean copied, Optional<DamagedTail> damagedTail) {
 
-    /**
-     * Refuses null.
-     *
-     * @param cleanlyClosed whether it was closed the last time, or is new
-     * @param records how many records there are after the snapshot
-     * @param copied whether this is a copy of the directory
-     * @param damagedTail the end of the journal that was discarded, if there is one
-     */
+    /** Refuses null. */
     public StorageReport {
         Objects.requireNonNull(damagedTail, "damagedTail");
     }
@@ -37,13 +30,7 @@ public record StorageReport(boolean cleanlyClosed, long records, boolean copied,
      */
     public record DamagedTail(Path file, long offset, String reason) {
 
-        /**
-         * Refuses null.
-         *
-         * @param file the journal
-         * @param offset where the damage begins, in bytes
-         * @param reason what is wrong there
-         */
+        /** Refuses null. */
         public DamagedTail {
             Objects.requireNonNull(file, "file");
             Objects.requireNonNull(reason, "reason");

@@ -28,7 +28,6 @@ public final class AuthenticationException extends IOException {
      * @param reason the reason under which it is counted
      * @param message what is wrong
      * @param cause the cause, or null
-     * @return the exception
      */
     public static AuthenticationException here(
             RejectReason reason, @Nullable String message, @Nullable Throwable cause) {
@@ -41,18 +40,13 @@ public final class AuthenticationException extends IOException {
      * @param reason the reason under which it is counted
      * @param message the reason that the other end gave
      * @param cause the cause, or null
-     * @return the exception
      */
     public static AuthenticationException there(
             RejectReason reason, @Nullable String message, @Nullable Throwable cause) {
         return new AuthenticationException(reason, true, message, cause);
     }
 
-    /**
-     * Returns the reason under which the refusal is counted.
-     *
-     * @return the reason
-     */
+    /** Returns the reason under which the refusal is counted. */
     public RejectReason reason() {
         return reason;
     }

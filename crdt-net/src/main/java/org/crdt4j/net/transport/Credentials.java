@@ -9,7 +9,6 @@ public interface Credentials {
     /**
      * Checks whether the other end may act as the replica that it claims to be.
      *
-     * @param name the name of that replica
      * @param introduction the bytes with which it identifies itself, as passed to {@link Transport.Connection#authenticate} there
      * @return null if it may; otherwise the reason, in words
      */

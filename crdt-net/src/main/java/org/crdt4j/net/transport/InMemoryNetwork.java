@@ -36,11 +36,7 @@ public final class InMemoryNetwork {
         this.random = random;
     }
 
-    /**
-     * Returns the transport that connects a node to this network.
-     *
-     * @return the transport
-     */
+    /** Returns the transport that connects a node to this network. */
     public InMemoryTransport transport() {
         return new InMemoryTransport(this);
     }

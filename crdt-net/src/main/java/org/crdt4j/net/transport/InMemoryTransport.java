@@ -8,11 +8,7 @@ import java.time.Duration;
 public final class InMemoryTransport implements Transport {
     private final InMemoryNetwork network;
 
-    /**
-     * Creates a transport for a network.
-     *
-     * @param network the network
-     */
+    /** Creates a transport for a network. */
     public InMemoryTransport(InMemoryNetwork network) {
         this.network = network;
     }

@@ -25,7 +25,6 @@ public final class KeyRing {
      * Creates a key ring.
      *
      * @param secrets from 1 to 8 secrets, each of at least {@value #SHORTEST} bytes; copied
-     * @return the key ring
      */
     public static KeyRing of(byte[]... secrets) {
         KeyRing ring = new KeyRing();
@@ -62,7 +61,6 @@ public final class KeyRing {
     /**
      * Removes a secret; does nothing if it is absent.
      *
-     * @param secret the secret
      * @throws IllegalStateException if it is the only one
      */
     public synchronized void remove(byte[] secret) {

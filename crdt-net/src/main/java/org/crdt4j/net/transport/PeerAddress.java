@@ -9,12 +9,7 @@ package org.crdt4j.net.transport;
  */
 public record PeerAddress(String host, int port) {
 
-    /**
-     * Checks the parts.
-     *
-     * @param host a host name or an IP address, without brackets
-     * @param port from 0 to 65535; when listening, 0 lets the system choose
-     */
+    /** Checks the parts. */
     public PeerAddress {
         if (host.isBlank()) {
             throw new IllegalArgumentException("the host is missing; write host:port");
@@ -28,7 +23,6 @@ public record PeerAddress(String host, int port) {
      * Parses {@code host:port}, or {@code [address]:port} for IPv6.
      *
      * @param text the text, as returned by {@link #toString()}
-     * @return the address
      * @throws IllegalArgumentException if it is neither
      */
     public static PeerAddress parse(String text) {

@@ -39,19 +39,13 @@ public final class TcpTransport implements Transport {
         this.names = names;
     }
 
-    /**
-     * Returns a transport that refuses all addresses outside the loopback interface.
-     *
-     * @return the transport
-     */
+    /** Returns a transport that refuses all addresses outside the loopback interface. */
     public static TcpTransport loopback() {
         return new TcpTransport(false);
     }
 
     /**
      * Returns a transport that sends plain text to any address. Anyone with access to the port or the network can read and change the data.
-     *
-     * @return the transport
      */
     public static TcpTransport insecure() {
         return new TcpTransport(true);

@@ -26,7 +26,6 @@ public interface Transport {
      *
      * @param address the address of another node
      * @param timeout how long to wait for the connection
-     * @return the connection
      * @throws IOException if the connection fails, or is not open in time
      * @throws IllegalStateException if this transport must not be used with the address, see {@link #check}
      */
@@ -65,7 +64,6 @@ public interface Transport {
         /**
          * Waits for the next connection.
          *
-         * @return the connection
          * @throws IOException if the endpoint was closed, or the connection failed at once
          */
         Connection accept() throws IOException;

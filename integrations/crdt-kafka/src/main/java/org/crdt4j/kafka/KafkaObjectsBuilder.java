@@ -54,7 +54,6 @@ public final class KafkaObjectsBuilder {
      * pod in a StatefulSet. By default each start is a new instance, which adds an entry to every object that it changes.
      *
      * @param newInstance the name
-     * @return this builder
      */
     public KafkaObjectsBuilder instance(String newInstance) {
         instance = Objects.requireNonNull(newInstance, "instance");
@@ -66,19 +65,13 @@ public final class KafkaObjectsBuilder {
      * Sets how values are encoded; needed for values of own classes.
      *
      * @param codec the codec; all instances need the same registrations
-     * @return this builder
      */
     public KafkaObjectsBuilder codec(Codec codec) {
         Objects.requireNonNull(codec, "codec");
         return replicas(replica -> replica.codec(codec));
     }
 
-    /**
-     * Registers a CRDT type of your own.
-     *
-     * @param type the type
-     * @return this builder
-     */
+    /** Registers a CRDT type of your own. */
     public KafkaObjectsBuilder type(CrdtType<?, ?, ?> type) {
         Objects.requireNonNull(type, "type");
         return replicas(replica -> replica.type(type));
@@ -88,7 +81,6 @@ public final class KafkaObjectsBuilder {
      * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its identity and storage.
      *
      * @param configuration called for each shard that is opened
-     * @return this builder
      */
     public KafkaObjectsBuilder replicas(Consumer<ReplicaBuilder> configuration) {
         configurations.add(Objects.requireNonNull(configuration, "configuration"));
@@ -99,7 +91,6 @@ public final class KafkaObjectsBuilder {
      * Sets the number of shards, 64 by default. It can never be changed. Each shard must fit into memory.
      *
      * @param newShards the number, at most that of the topics' partitions
-     * @return this builder
      */
     public KafkaObjectsBuilder shards(int newShards) {
         shards = positive(newShards, "shards");
@@ -115,7 +106,6 @@ public final class KafkaObjectsBuilder {
      * }</pre>
      *
      * @param newTogether returns the key for an object's name
-     * @return this builder
      */
     public KafkaObjectsBuilder together(UnaryOperator<String> newTogether) {
         together = Objects.requireNonNull(newTogether, "together");
@@ -126,7 +116,6 @@ public final class KafkaObjectsBuilder {
      * Sets how many shards may be open at once, 1,000 by default. Beyond that, the least recently used shard is closed.
      *
      * @param most the number
-     * @return this builder
      */
     public KafkaObjectsBuilder openShards(int most) {
         openShards = positive(most, "openShards");
@@ -138,7 +127,6 @@ public final class KafkaObjectsBuilder {
      * recently used shards are closed. A single shard is opened whatever its size.
      *
      * @param most the size of their encoded states; on the heap they take about eight times as much, and more if the codec compresses
-     * @return this builder
      */
     public KafkaObjectsBuilder openBytes(long most) {
         if (most < 1) {
@@ -152,7 +140,6 @@ public final class KafkaObjectsBuilder {
      * Sets the idle time after which a shard is closed, 5 minutes by default.
      *
      * @param newIdle the time
-     * @return this builder
      */
     public KafkaObjectsBuilder closeAfter(Duration newIdle) {
         idle = Objects.requireNonNull(newIdle, "closeAfter");
@@ -165,7 +152,6 @@ public final class KafkaObjectsBuilder {
      *
      * @param changes the number of changes
      * @param interval should be much shorter than the {@linkplain #keepChanges retention}
-     * @return this builder
      */
     public KafkaObjectsBuilder writeStates(long changes, Duration interval) {
         if (changes < 1) {
@@ -182,7 +168,6 @@ public final class KafkaObjectsBuilder {
      * retention.ms} of its own, that applies instead.
      *
      * @param newRetention the time
-     * @return this builder
      */
     public KafkaObjectsBuilder keepChanges(Duration newRetention) {
         retention = positive(newRetention, "keepChanges");
@@ -193,7 +178,6 @@ public final class KafkaObjectsBuilder {
      * Sets the timeout for brokers, 30 seconds by default. Changes of open shards never wait for brokers.
      *
      * @param newPatience the time
-     * @return this builder
      */
     public KafkaObjectsBuilder patience(Duration newPatience) {
         timeout = positive(newPatience, "patience");

@@ -48,7 +48,6 @@ public final class Inspector implements AutoCloseable {
      * Creates an inspector for a node. Call {@link #listen} to serve its page.
      *
      * @param node the node, and with it its replica
-     * @return the inspector
      */
     public static Inspector attach(GossipNode node) {
         return new Inspector(node);
@@ -58,7 +57,6 @@ public final class Inspector implements AutoCloseable {
      * Serves the page on the loopback interface.
      *
      * @param port the port; 0 for any free one
-     * @return this
      * @throws IllegalStateException if it is already listening
      * @throws UncheckedIOException if the port is in use
      */
