@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * earlier writes of the same update; other threads see them when the update is complete.
  *
  * <p>A transaction changes copies of the objects. Most types share their content with the copy. Operation-based objects, Yjs documents,
- * grow-only and two-phase sets, sketches and your own types without dots cannot: their first transaction costs their whole size. If such an
+ * sketches and your own types without dots cannot: their first transaction costs their whole size. If such an
  * object is large, the replica keeps the copy for later transactions, which then cost what they change. Meanwhile the object takes twice
  * the memory, and each change outside a transaction is applied twice. The copy is dropped by a transaction that fails after it has changed
  * the object, by a compaction, after many changes without a transaction, and when memory is short.

@@ -5,13 +5,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.Halving;
+import org.crdt4j.internal.LiveSet;
 import org.crdt4j.internal.Sets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union.
@@ -24,8 +27,28 @@ public final class Elements<E> implements Delta<Elements<E>> {
 
     private final Set<E> all;
 
+    /* for a snapshot: the table that it shares with a live set */
+    private final @Nullable Map<E, Boolean> table;
+
     private Elements(Set<E> all) {
         this.all = all;
+        table = null;
+    }
+
+    private Elements(Map<E, Boolean> table) {
+        Set<E> keys = table.keySet();
+        all = new LiveSet<>(keys, keys::size, keys::contains); // unlike a key set, this is serialisable
+        this.table = table;
+    }
+
+    /* the table must never change */
+    static <E> Elements<E> keysOf(Map<E, Boolean> table) {
+        return table.isEmpty() ? none() : new Elements<>(table);
+    }
+
+    @Nullable
+    Map<E, Boolean> table() {
+        return table;
     }
 
     /**

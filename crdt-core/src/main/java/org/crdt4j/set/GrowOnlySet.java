@@ -106,20 +106,19 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     @Override
     public boolean join(Elements<E> delta) {
-        boolean grew = false;
+        if (!hasObserver()) {
+            return live.addAll(delta);
+        }
         Set<E> added = new HashSet<>();
         for (E element : delta.all()) {
             if (live.add(element)) {
-                grew = true;
-                if (hasObserver()) {
-                    added.add(element);
-                }
+                added.add(element);
             }
         }
         if (!added.isEmpty()) {
             notifyObserver(new SetChange<>(added, Set.of()));
         }
-        return grew;
+        return !added.isEmpty();
     }
 
     @Override

@@ -2,6 +2,7 @@
 package org.crdt4j.set;
 
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import org.crdt4j.internal.LayeredMap;
 import org.crdt4j.internal.LiveSet;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Elements that are edited in place, and shared with their snapshots. Not thread-safe. */
 final class LiveElements<E> {
 
-    private final LayeredMap<E, Boolean> elements = new LayeredMap<>();
+    private LayeredMap<E, Boolean> elements = new LayeredMap<>();
 
     /* null after a change */
     private @Nullable Elements<E> snapshot;
@@ -43,6 +44,21 @@ final class LiveElements<E> {
         return isNew;
     }
 
+    /** Adds elements; returns whether one was absent. An empty set shares a snapshot in O(1). */
+    boolean addAll(Elements<E> added) {
+        Map<E, Boolean> table = added.table();
+        if (table != null && size() == 0) {
+            elements = new LayeredMap<>(table);
+            snapshot = added;
+            return true;
+        }
+        boolean grew = false;
+        for (E element : added.all()) {
+            grew |= add(element);
+        }
+        return grew;
+    }
+
     /** Returns whether the element was present. */
     boolean remove(E element) {
         boolean wasPresent = elements.remove(element);
@@ -56,9 +72,7 @@ final class LiveElements<E> {
     Elements<E> snapshot() {
         Elements<E> taken = snapshot;
         if (taken == null) {
-            Set<E> keys = elements.snapshot().keySet();
-            taken = Elements.wrap(
-                    new LiveSet<>(keys, keys::size, keys::contains)); // unlike a key set, this is serialisable
+            taken = Elements.keysOf(elements.snapshot());
             snapshot = taken;
         }
         return taken;

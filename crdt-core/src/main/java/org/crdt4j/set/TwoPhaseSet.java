@@ -159,6 +159,10 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     @Override
     public boolean join(Phases<E> delta) {
+        if (!hasObserver() && present.size() == 0 && removed.size() == 0) {
+            boolean hasRemovals = removed.addAll(delta.removed);
+            return present.addAll(delta.present) || hasRemovals;
+        }
         SetChange.Collector<E> changes = hasObserver() ? new SetChange.Collector<>() : null;
         boolean grew = false;
         for (E element : delta.removed.all()) {

@@ -6,16 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.crdt4j.crdt.Lattice;
 import org.crdt4j.crdt.LatticeType;
-import org.crdt4j.crdt.SetChange;
+import org.crdt4j.crdt.LatticeValue;
+import org.crdt4j.crdt.LatticeVariable;
+import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpText;
-import org.crdt4j.set.Elements;
-import org.crdt4j.set.GrowOnlySet;
 import org.crdt4j.set.TwoPhaseSet;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.Test;
@@ -25,14 +30,17 @@ final class TransactionCopiesTest {
 
     private int created;
 
-    private final LatticeType<GrowOnlySet<Integer>, Elements<Integer>, SetChange<Integer>> counted = new LatticeType<>(
-            "counted-set",
-            Elements.none(),
-            context -> {
-                created++;
-                return new GrowOnlySet<>(context);
-            },
-            Elements.format());
+    private final Lattice<Set<Integer>> union = Lattice.union();
+
+    private final LatticeType<LatticeVariable<Set<Integer>>, LatticeValue<Set<Integer>>, ValueChange<Set<Integer>>>
+            counted = new LatticeType<>(
+                    "counted-set",
+                    new LatticeValue<>(Set.of(), union),
+                    context -> {
+                        created++;
+                        return LatticeVariable.type("union", union).create(context);
+                    },
+                    LatticeValue.format(union));
 
     private static final class Abort extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -41,18 +49,19 @@ final class TransactionCopiesTest {
     private Replica withLargeSet() {
         Replica replica = Replica.builder("a").type(counted).open();
         replica.object("set", counted)
-                .update(set -> set.addAll(IntStream.range(0, 1_000).boxed().toList()));
+                .update(set ->
+                        set.update(Set.copyOf(IntStream.range(0, 1_000).boxed().toList())));
         replica.update(tx -> add(tx, -1));
         created = 0;
         return replica;
     }
 
     private void add(ReplicaObjects objects, int element) {
-        objects.object("set", counted).update(set -> set.add(element));
+        objects.object("set", counted).update(set -> set.update(Set.of(element)));
     }
 
     private boolean contains(ReplicaObjects objects, int element) {
-        return objects.object("set", counted).read(set -> set.contains(element));
+        return objects.object("set", counted).read(set -> set.value().contains(element));
     }
 
     private int copiesMadeBy(Runnable work) {
@@ -96,6 +105,36 @@ final class TransactionCopiesTest {
                 assertFalse(contains(tx, -2));
             });
             assertEquals(0, copiesMadeBy(() -> replica.update(tx -> add(tx, -4))));
+        }
+    }
+
+    @Test
+    void setsWithoutDots_shareTheirElementsWithTheCopy() {
+        List<ObjIntConsumer<ReplicaObjects>> additions = List.of(
+                (objects, n) -> objects.growOnlySet("set").add(n),
+                (objects, n) -> objects.twoPhaseSet("set").add(n),
+                (objects, n) -> objects.twoPhaseSet("set").remove(n),
+                (objects, n) -> objects.confirmationSet("set").confirm(n));
+        for (ObjIntConsumer<ReplicaObjects> add : additions) {
+            long small = allocatedAfterRollback(add, 100);
+            long large = allocatedAfterRollback(add, 3_000);
+            assertTrue(large < small + 8_192, () -> additions.indexOf(add) + ": " + small + " -> " + large);
+        }
+    }
+
+    private static long allocatedAfterRollback(ObjIntConsumer<ReplicaObjects> add, int size) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        try (Replica replica = Replica.builder("a").open()) {
+            IntStream.range(0, size).forEach(n -> add.accept(replica, n));
+            assertThrows(
+                    Abort.class,
+                    () -> replica.update(tx -> {
+                        add.accept(tx, -1);
+                        throw new Abort();
+                    }));
+            long before = threads.getCurrentThreadAllocatedBytes();
+            replica.update(tx -> add.accept(tx, -2));
+            return threads.getCurrentThreadAllocatedBytes() - before;
         }
     }
 

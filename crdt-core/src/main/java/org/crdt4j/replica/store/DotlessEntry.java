@@ -11,6 +11,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Decoded;
+import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -22,6 +23,9 @@ import org.crdt4j.op.OperationLog;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.set.ConfirmationSet;
+import org.crdt4j.set.GrowOnlySet;
+import org.crdt4j.set.TwoPhaseSet;
 import org.jspecify.annotations.Nullable;
 
 /** An object of a type without dots. Its state is usually joined whole, and it can be deleted only if it is operation-based. */
@@ -75,8 +79,16 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
             return copy;
         }
         D content = hold(Crdt::state);
-        spare = SpareCopy.forSize(sizeOf(content, codec));
+        spare = sharesState() ? null : SpareCopy.forSize(sizeOf(content, codec));
         return with(content, copyOfContext());
+    }
+
+    /* whether an empty object joins the state of this one in O(1) */
+    private boolean sharesState() {
+        return crdt() instanceof GrowOnlySet<?>
+                || crdt() instanceof TwoPhaseSet<?>
+                || crdt() instanceof ConfirmationSet<?>
+                || crdt() instanceof BoundedCounter;
     }
 
     private int sizeOf(D content, Codec codec) {
