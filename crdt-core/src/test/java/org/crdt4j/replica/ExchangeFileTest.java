@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.CRC32C;
 import org.crdt4j.error.CorruptDataException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +76,40 @@ class ExchangeFileTest {
             refuse(changed);
         }
         refuse(Arrays.copyOf(intact, intact.length + 1));
+    }
+
+    /* Were empty records skipped or verified, each four zeros would cost a round, and here the first message would be merged. */
+    @Test
+    void emptyRecord_endsTheFileAtOnce_evenWithTheRightChecksum() throws IOException {
+        eu.exportTo(file);
+        byte[] intact = Files.readAllBytes(file);
+        ByteBuffer padded = ByteBuffer.allocate(intact.length + 4_000).put(intact, 0, intact.length - 8);
+        padded.putInt(padded.capacity() - 8, -1);
+        CRC32C checksum = new CRC32C();
+        checksum.update(padded.array(), 0, padded.capacity() - 4);
+        padded.putInt(padded.capacity() - 4, (int) checksum.getValue());
+        assertTrue(refuse(padded.array()).contains("damaged"));
+        assertTrue(refuse(Arrays.copyOf(Arrays.copyOf(intact, intact.length - 10), 1 << 20))
+                .contains("damaged"));
+    }
+
+    @Test
+    void runOfEmptyMessages_isRefusedAtTheFirst() {
+        AtomicInteger taken = new AtomicInteger();
+        List<byte[]> empty = new AbstractList<>() {
+            @Override
+            public byte[] get(int index) {
+                taken.incrementAndGet();
+                return new byte[0];
+            }
+
+            @Override
+            public int size() {
+                return 10_000;
+            }
+        };
+        assertThrows(CorruptDataException.class, () -> us.receiveAll(empty));
+        assertEquals(1, taken.get());
     }
 
     private String refuse(byte[] bytes) throws IOException {

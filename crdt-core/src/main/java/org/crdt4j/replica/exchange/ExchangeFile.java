@@ -129,7 +129,7 @@ public final class ExchangeFile {
                     break;
                 }
                 left -= Integer.BYTES + (long) length;
-                if (length < 0 || left < 0) {
+                if (length <= 0 || left < 0) { // no message is empty, so zeros end the file at once
                     break;
                 }
                 action.accept(in.readNBytes(length));

@@ -53,10 +53,15 @@ public final class Incoming {
             return message;
         }
 
+        /** Decodes messages up to the first invalid one, since the later ones will not be received. */
         public List<Incoming> decodeAll(List<byte[]> messages) {
-            List<Incoming> all = new ArrayList<>(messages.size());
+            List<Incoming> all = new ArrayList<>();
             for (byte[] message : messages) {
-                all.add(decode(message));
+                Incoming decoded = decode(message);
+                all.add(decoded);
+                if (decoded.message == null) {
+                    break;
+                }
             }
             return all;
         }

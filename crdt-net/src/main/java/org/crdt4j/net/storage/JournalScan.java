@@ -20,6 +20,7 @@ final class JournalScan {
      * caller that drops a tail must assume that peers have received it. */
 
     private static final int WINDOW_BYTES = 1 << 18;
+    private static final byte[] ZEROS = new byte[1 << 12];
 
     private final Path file;
     private final Disk.OpenFile opened;
@@ -163,7 +164,7 @@ final class JournalScan {
     private void scanPastDamage(long stray) throws IOException {
         for (long at = Math.max(end + 1, stray - JournalRecord.HEADER_BYTES);
                 at + JournalRecord.HEADER_BYTES <= size;
-                at++) {
+                at = nextPossibleRecord(at + 1)) {
             ParsedRecord found = recordAt(at);
             if (found != null && mayBeDamaged) {
                 recordsBeyond += found.length == JournalRecord.SEAL ? 0 : 1;
@@ -173,6 +174,13 @@ final class JournalScan {
                         file, end, "this was whole once, since the record at byte " + at + " was written after it");
             }
         }
+    }
+
+    /* A record begins with its length, which is never zero. */
+    private long nextPossibleRecord(long from) throws IOException {
+        boolean isZero =
+                from + Integer.BYTES <= size && bytes(from, Integer.BYTES).getInt() == 0;
+        return isZero ? nextNonZero(from) - (Integer.BYTES - 1) : from;
     }
 
     private @Nullable ParsedRecord recordAt(long at) throws IOException {
@@ -199,22 +207,21 @@ final class JournalScan {
     }
 
     private long nextNonZero(long from) throws IOException {
-        for (long at = from; at < size; ) {
-            ByteBuffer piece = bytes(at, (int) Math.min(WINDOW_BYTES, size - at));
-            while (piece.hasRemaining()) {
-                if (piece.get() != 0) {
-                    return at;
-                }
-                at++;
+        for (long at = from; at < size; at += ZEROS.length) {
+            int length = (int) Math.min(ZEROS.length, size - at);
+            int offset = bytes(at, length).mismatch(ByteBuffer.wrap(ZEROS, 0, length));
+            if (offset >= 0) {
+                return at + offset;
             }
         }
         return size;
     }
 
-    /* The range must be within the file. */
+    /* The range must be within the file. The result is valid until the next call. */
     private ByteBuffer bytes(long at, int length) throws IOException {
         if (at < windowAt || at + length > windowAt + window.limit()) {
-            window = ByteBuffer.allocate((int) Math.min(Math.max(length, WINDOW_BYTES), size - at));
+            int capacity = (int) Math.min(Math.max(length, WINDOW_BYTES), size - at);
+            window = capacity == window.capacity() ? window.clear() : ByteBuffer.allocate(capacity);
             opened.read(window, at);
             window.flip();
             windowAt = at;

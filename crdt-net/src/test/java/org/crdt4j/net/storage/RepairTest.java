@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +95,35 @@ final class RepairTest {
         try (Replica replica = open()) {
             assertTrue(replica.set("tags").contains("after"));
         }
+    }
+
+    @Test
+    void recordsAfterARunOfZeros_areFound() throws IOException {
+        fill();
+        byte[] damaged = Files.readAllBytes(file("journal"));
+        Arrays.fill(damaged, find(damaged, "element 2"), find(damaged, "element 5") + 9, (byte) 0);
+        Files.write(file("journal"), damaged);
+        assertThrows(CorruptDataException.class, this::open);
+        assertEquals(
+                ELEMENTS - 6, DurableStorage.repair(directory).orElseThrow().lostRecords());
+    }
+
+    @Test
+    void zerosAfterATornRecord_areSkippedInBlocks() throws IOException {
+        fill();
+        Path journal = file("journal");
+        byte[] intact = Files.readAllBytes(journal);
+        int zeros = 8 << 20;
+        Files.write(journal, Arrays.copyOf(Arrays.copyOf(intact, find(intact, "element 5")), zeros));
+
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        JournalScan scan = JournalScan.of(Disk.SYSTEM, journal, file("snapshot"), JournalScan.Sink.NONE);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertEquals(5, scan.records());
+        assertTrue(scan.damagedTail().isPresent());
+        assertTrue(allocated < zeros / 2, allocated + " bytes allocated");
     }
 
     @Test

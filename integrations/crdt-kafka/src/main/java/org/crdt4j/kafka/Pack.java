@@ -53,7 +53,7 @@ final class Pack {
         ByteBuffer rest = ByteBuffer.wrap(value);
         while (rest.hasRemaining()) {
             int length = rest.remaining() < Short.BYTES ? -1 : rest.getShort();
-            if (length < 0 || length > rest.remaining()) {
+            if (length <= 0 || length > rest.remaining()) {
                 return null;
             }
             byte[] message = new byte[length];
