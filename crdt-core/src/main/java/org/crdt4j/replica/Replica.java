@@ -44,6 +44,7 @@ import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.sync.Introductions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
@@ -119,7 +120,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         journal = new Journal(builder.storage, state, assemblies);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
-        waiters = new Waiters(state.received(), replicaLock);
+        waiters = new Waiters(state.beyond(), replicaLock);
         listeners = newListeners();
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
@@ -176,7 +177,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Listeners newListeners() {
         Backlog backlog = new Backlog(state.settings(), state.identity());
-        return new Listeners(state.objects(), state.received(), state.visibility(), backlog, lock, replicaLock.calls);
+        return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, replicaLock.calls);
     }
 
     private void restore(Storage storage, Assemblies assemblies) {
@@ -275,8 +276,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Returns the events that this replica has received or made, on all objects. After a change, send it as
-     * {@linkplain VersionVector#toText text} to another service, which can {@link #await} the change there.
+     * Returns, for each writer, the number up to which this replica has all its events. A peer's {@link #deltasSince} returns the rest.
+     *
+     * <p>It covers all local changes, but not a change that has arrived ahead of a missing one. For what a user has read, take a {@link
+     * #readToken}.
      *
      * @return the version
      */
@@ -289,13 +292,30 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public boolean await(VersionVector version, Duration timeout) throws InterruptedException {
         Objects.requireNonNull(version, "version");
-        return waiters.await(version, timeout);
+        return waiters.await(Token.of(version), timeout);
     }
 
     @Override
     public CompletableFuture<Boolean> awaitAsync(VersionVector version, Duration timeout) {
         Objects.requireNonNull(version, "version");
-        return waiters.awaitAsync(version, timeout);
+        return waiters.awaitAsync(Token.of(version), timeout);
+    }
+
+    @Override
+    public ReadToken readToken() {
+        synchronized (lock) {
+            return new ReadToken(state.beyond().token());
+        }
+    }
+
+    @Override
+    public boolean await(ReadToken token, Duration timeout) throws InterruptedException {
+        return waiters.await(Objects.requireNonNull(token, "token").events, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> awaitAsync(ReadToken token, Duration timeout) {
+        return waiters.awaitAsync(Objects.requireNonNull(token, "token").events, timeout);
     }
 
     /**

@@ -151,18 +151,36 @@ public sealed interface ReplicaExchange permits Replica {
     }
 
     /**
-     * Waits until this replica has seen all events of a version. A user can then read at one service what they have just written at
-     * another, and never reads something older than before.
+     * {@return a token of everything that has been read or written here so far} Take it after the reads and writes of a request, and {@linkplain
+     * #await(ReadToken, Duration) await} it before those of the same user's next request.
+     */
+    ReadToken readToken();
+
+    /**
+     * Waits until this replica has everything that a token stands for. A user then reads at one service what they have written at another,
+     * and never sees older data than before.
      *
      * <pre>{@code
-     * orders.add("o-17");
-     * response.setHeader("X-Version", eu.version().toText()); // at one service
+     * response.setHeader("X-Token", eu.readToken().toText()); // at one service, after its reads and writes
      *
-     * boolean seen = us.await(VersionVector.parse(request.getHeader("X-Version")), Duration.ofSeconds(1)); // at another
+     * boolean seen = us.await(ReadToken.parse(request.getHeader("X-Token")), Duration.ofSeconds(1)); // at another
      * }</pre>
      *
-     * <p>This method only waits, and sends no request. Later reads include at least these events. It holds no lock, but a listener that
-     * waits blocks the other listeners.
+     * <p>This method only waits, and sends no request. It holds no lock, but a listener that waits blocks the other listeners.
+     *
+     * @param timeout how long to wait; zero or less only checks
+     * @return whether the events arrived in time; if not, reads may return older data
+     * @throws InterruptedException if the thread was interrupted
+     * @throws IllegalStateException if the events have not arrived, and the replica is closed or this is called inside a query or an update
+     */
+    boolean await(ReadToken token, Duration timeout) throws InterruptedException;
+
+    /** Like {@link #await(ReadToken, Duration)}, without blocking a thread; see {@link #awaitAsync(VersionVector, Duration)}. */
+    CompletableFuture<Boolean> awaitAsync(ReadToken token, Duration timeout);
+
+    /**
+     * Waits until this replica has seen all events of a version, such as that of a peer or of an {@link ObjectChange}. Otherwise like {@link
+     * #await(ReadToken, Duration)}.
      *
      * @param version the {@link Replica#version} of the other replica
      * @param timeout how long to wait; zero or less only checks
@@ -173,7 +191,7 @@ public sealed interface ReplicaExchange permits Replica {
     boolean await(VersionVector version, Duration timeout) throws InterruptedException;
 
     /**
-     * Like {@link #await}, without blocking a thread.
+     * Like {@link #await(VersionVector, Duration)}, without blocking a thread.
      *
      * @param version the {@link Replica#version} of the other replica
      * @param timeout how long to wait; zero or less only checks

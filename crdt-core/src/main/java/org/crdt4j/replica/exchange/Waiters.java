@@ -7,27 +7,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.EventsBeyond;
+import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.write.ReplicaLock;
 
-/** The threads that wait until the replica has seen a version. Guarded by the replica's lock, which is not held while waiting. */
+/** The threads that wait until the replica has seen the events of a version or a token. Guarded by the replica's lock, which is not held while waiting. */
 public final class Waiters {
 
     /* "over" is called when the wait ends, successfully or not */
-    private record Waiter(VersionVector wanted, Runnable over) {}
+    private record Waiter(Token wanted, Runnable over) {}
 
-    private final Received received;
+    private final EventsBeyond beyond;
     private final ReplicaLock replicaLock;
     private final List<Waiter> waiting = new ArrayList<>();
 
-    public Waiters(Received received, ReplicaLock replicaLock) {
-        this.received = received;
+    public Waiters(EventsBeyond beyond, ReplicaLock replicaLock) {
+        this.beyond = beyond;
         this.replicaLock = replicaLock;
     }
 
-    /** Waits until a version is covered; returns whether that happened in time. Must be called without the lock. */
-    public boolean await(VersionVector wanted, Duration timeout) throws InterruptedException {
+    /** Waits until the events are reflected; returns whether that happened in time. Must be called without the lock. */
+    public boolean await(Token wanted, Duration timeout) throws InterruptedException {
         var latch = new CountDownLatch(1);
         var waiter = new Waiter(wanted, latch::countDown);
         synchronized (replicaLock.lock) {
@@ -48,7 +48,7 @@ public final class Waiters {
     }
 
     /** Like {@link #await}, without blocking: the future completes on a thread of the common pool, without the lock. */
-    public CompletableFuture<Boolean> awaitAsync(VersionVector wanted, Duration timeout) {
+    public CompletableFuture<Boolean> awaitAsync(Token wanted, Duration timeout) {
         var over = new CompletableFuture<Boolean>();
         var waiter = new Waiter(wanted, () -> over.complete(true));
         synchronized (replicaLock.lock) {
@@ -80,8 +80,8 @@ public final class Waiters {
         }
     }
 
-    private boolean hasSeen(VersionVector wanted) {
-        if (received.version().covers(wanted)) {
+    private boolean hasSeen(Token wanted) {
+        if (beyond.reflects(wanted)) {
             return true;
         }
         replicaLock.checkReady();
@@ -92,11 +92,10 @@ public final class Waiters {
         return waiting.size();
     }
 
-    /** Wakes the waiters whose versions are now covered. */
+    /** Wakes the waiters whose events have arrived. */
     void wake() {
         if (!waiting.isEmpty()) {
-            VersionVector version = received.version();
-            waiting.stream().filter(waiter -> version.covers(waiter.wanted)).forEach(waiter -> waiter.over.run());
+            waiting.stream().filter(waiter -> beyond.reflects(waiter.wanted)).forEach(waiter -> waiter.over.run());
         }
     }
 

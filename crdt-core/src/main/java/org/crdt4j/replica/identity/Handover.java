@@ -16,6 +16,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
@@ -268,7 +269,7 @@ public final class Handover implements Upkeep {
     /** Waits for the latest version of a peer, and briefly for an identity; returns whether the version is covered. */
     public boolean await(Duration timeout) throws InterruptedException {
         long start = state.settings().monotonicNanos();
-        if (!waiters.await(state.counters().peerVersion(), timeout)) {
+        if (!waiters.await(Token.of(state.counters().peerVersion()), timeout)) {
             return false;
         }
         long left = TimeUnit.NANOSECONDS.convert(timeout) - (state.settings().monotonicNanos() - start);

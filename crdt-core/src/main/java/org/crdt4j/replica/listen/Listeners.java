@@ -16,10 +16,10 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.store.EventsBeyond;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
-import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.Visibility;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class Listeners {
      * that every listener sees the version that belongs to the change. */
 
     private final ObjectStore objects;
-    private final Received received;
+    private final EventsBeyond beyond;
     private final Object lock;
     private final Callbacks calls;
     private final Backlog backlog;
@@ -50,13 +50,13 @@ public final class Listeners {
 
     public Listeners(
             ObjectStore objects,
-            Received received,
+            EventsBeyond beyond,
             Visibility visibility,
             Backlog backlog,
             Object lock,
             Callbacks calls) {
         this.objects = objects;
-        this.received = received;
+        this.beyond = beyond;
         this.lock = lock;
         this.calls = calls;
         this.backlog = backlog;
@@ -92,7 +92,7 @@ public final class Listeners {
     /* for the current listeners */
     private Runnable callsOf(Backlog.Difference difference) {
         String name = difference.entry().name();
-        VersionVector version = received.shortVersion();
+        VersionVector version = versionOf(difference.entry());
         List<Recipient<? super ObjectChange<Object>>> recipients = List.copyOf(recipientsOf(difference.entry()));
         return () -> {
             if (Long.bitCount(calls.merged.incrementAndGet()) == 1) {
@@ -108,6 +108,10 @@ public final class Listeners {
                 recipients.forEach(recipient -> recipient.call(event).run());
             }
         };
+    }
+
+    private VersionVector versionOf(ObjectEntry<?, ?, ?> entry) {
+        return beyond.<ObjectEntry<?, ?, ?>>versionCovering(List.of(entry), same -> same);
     }
 
     /* the result is only valid until the next subscription changes */
@@ -162,7 +166,7 @@ public final class Listeners {
     public Subscription goOn(
             ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
         Supplier<List<?>> changes = known.until(entry);
-        VersionVector version = received.shortVersion();
+        VersionVector version = versionOf(entry);
         Consumer<Object> first = value -> changes.get()
                 .forEach(change -> listener.accept(new ObjectChange<>(entry.name(), change, false, version)));
         return add(entry, first, listener);
@@ -239,7 +243,7 @@ public final class Listeners {
         if (pending.isEmpty()) {
             return;
         }
-        VersionVector version = received.shortVersion();
+        VersionVector version = beyond.versionCovering(pending, Pending::entry);
         for (Pending each : pending) {
             ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
             for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {

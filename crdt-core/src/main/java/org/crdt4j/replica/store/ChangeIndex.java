@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.SplitMix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ public final class ChangeIndex {
     private static final int RUNS_OF_A_PORTION = 32;
     private static final int ENTRIES_BETWEEN_PORTIONS = 1_024;
 
+    private static final long NOT_HASHED = Long.MAX_VALUE;
+
     /** The events of one replica. */
     static final class OriginEvents {
 
@@ -46,11 +49,18 @@ public final class ChangeIndex {
         private long cleanFrom = -1;
         private int addedSincePortion;
 
+        /* the sum of the hashes of the latest events above a number; kept up to date once it was asked for, since readers ask often */
+        private long hashedAbove = NOT_HASHED;
+        private long hash;
+
         OriginEvents(ReplicaId origin) {
             this.origin = origin;
         }
 
         void move(long before, long after, ObjectEntry<?, ?, ?> entry) {
+            if (after > hashedAbove) {
+                hash += SplitMix.next(after) - (before > hashedAbove ? SplitMix.next(before) : 0);
+            }
             if (entry.deferredBy == this) {
                 return;
             }
@@ -91,6 +101,7 @@ public final class ChangeIndex {
 
         /** Removes an event; returns whether no event is left. */
         boolean remove(long event) {
+            hashedAbove = NOT_HASHED;
             all().remove(event);
             boolean isAllStale = superseded >= events.size();
             if (isAllStale) {
@@ -121,6 +132,15 @@ public final class ChangeIndex {
             return last;
         }
 
+        long hashAbove(long number) {
+            if (hashedAbove != number) {
+                hash = 0;
+                all().forEachAbove(number, (event, entry) -> hash += isLatest(event, entry) ? SplitMix.next(event) : 0);
+                hashedAbove = number;
+            }
+            return hash;
+        }
+
         boolean isLatest(long event, ObjectEntry<?, ?, ?> entry) {
             return latest(entry) == event;
         }
@@ -142,7 +162,9 @@ public final class ChangeIndex {
 
     /** Puts an object in the place of another one with the same event. */
     void replace(ReplicaId origin, long event, ObjectEntry<?, ?, ?> entry) {
-        line(origin).all().put(event, entry);
+        OriginEvents line = line(origin);
+        line.hashedAbove = NOT_HASHED;
+        line.all().put(event, entry);
     }
 
     private OriginEvents line(ReplicaId origin) {
@@ -183,6 +205,12 @@ public final class ChangeIndex {
     public long last(ReplicaId origin) {
         OriginEvents line = byOrigin.get(origin);
         return line == null ? 0 : line.last();
+    }
+
+    /** Returns a hash of the latest events of an origin on all objects, as far as they are above a number. */
+    long hashAbove(ReplicaId origin, long number) {
+        OriginEvents line = byOrigin.get(origin);
+        return line == null ? 0 : line.hashAbove(number);
     }
 
     /** Returns the object whose latest event of an origin has this number. */

@@ -137,9 +137,9 @@ public final class Received implements DotCover {
         }
     }
 
-    /** Whether there are events beyond the version. */
-    boolean hasGaps() {
-        return !gaps.isEmpty();
+    /** Returns the origins with an event beyond the version. The caller must not change the set. */
+    Set<ReplicaId> gaps() {
+        return gaps;
     }
 
     /** Returns the versions of peers whose lack of objects emptied them here, as far as they exceed the local version. */

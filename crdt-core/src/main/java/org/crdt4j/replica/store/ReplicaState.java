@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -34,9 +32,7 @@ public final class ReplicaState {
     private final EventHistory history;
     private final ReplicaCounters counters = new ReplicaCounters();
 
-    /* the origins of events that may be reflected on an object but are beyond the version */
-    private final Set<ReplicaId> ahead = new HashSet<>();
-
+    private final EventsBeyond beyond;
     private final ValueChecks valueChecks = new ValueChecks();
 
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
@@ -46,6 +42,7 @@ public final class ReplicaState {
         retired = Retirements.in(objects);
         visibility = new Visibility(settings.rules());
         history = new EventHistory(settings.batchLimits());
+        beyond = new EventsBeyond(received, history.index(), identity);
     }
 
     public ReplicaSettings settings() {
@@ -66,6 +63,10 @@ public final class ReplicaState {
 
     public Received received() {
         return received;
+    }
+
+    public EventsBeyond beyond() {
+        return beyond;
     }
 
     public EventHistory history() {
@@ -153,7 +154,7 @@ public final class ReplicaState {
         entry.noteRemovals(delta, id, identity.lastEvent());
     }
 
-    /** Joins the part of a pushed event on one object. The caller has checked that its predecessor is reflected. */
+    /** Joins the part of a pushed event on one object. The caller has checked that its predecessor is reflected, and records it as received. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void join(
             ObjectEntry<T, D, C> entry, D delta, ReplicaId origin, long event) {
         CausalContext context = entry.contextOf(delta);
@@ -165,29 +166,29 @@ public final class ReplicaState {
         entry.joinContent(delta);
         entry.clock().fill(origin, event);
         entry.clock().addAll(context);
+        changed(entry);
         if (isOfOne) {
-            changed(entry);
             reindex(entry, origin, before);
         } else {
             context.origins().forEach(seen -> entry.clock().fill(seen, context.max(seen)));
-            reindex(entry, clockBefore);
+            entry.clock().vector().forEach((seen, latest) -> reindex(entry, seen, clockBefore.get(seen)));
         }
         entry.noteRemovals(delta, origin, event);
     }
 
-    /** Updates the change index after an object's clock has grown. */
+    /** Updates the change index after a row has advanced an object's clock. */
     public void reindex(ObjectEntry<?, ?, ?> entry, VersionVector clockBefore) {
         changed(entry);
-        entry.clock().vector().forEach((origin, event) -> reindex(entry, origin, clockBefore.get(origin)));
+        entry.clock().vector().forEach((origin, event) -> {
+            reindex(entry, origin, clockBefore.get(origin));
+            beyond.noteReflected(origin, event);
+        });
     }
 
     private void reindex(ObjectEntry<?, ?, ?> entry, ReplicaId origin, long before) {
         long event = entry.clock().contiguous(origin);
         if (event > before) {
             history.index().move(origin, before, event, entry);
-            if (event > received.contiguous(origin)) {
-                ahead.add(origin);
-            }
         }
     }
 
@@ -219,12 +220,6 @@ public final class ReplicaState {
      * an early event or an incomplete answer.
      */
     public boolean isSettled() {
-        return objects.unreadable().isEmpty() && isAtVersion();
-    }
-
-    /** Whether no object reflects events beyond the version. */
-    public boolean isAtVersion() {
-        ahead.removeIf(origin -> history.index().last(origin) <= received.contiguous(origin));
-        return !received.hasGaps() && ahead.isEmpty() && received.emptiedBy().isEmpty();
+        return objects.unreadable().isEmpty() && beyond.isEmpty();
     }
 }

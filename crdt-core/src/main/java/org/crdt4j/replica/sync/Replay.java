@@ -30,7 +30,7 @@ final class Replay {
 
     /** Returns all pushes that a peer above the floor lacks; none if it should get rows. */
     List<Message.AnyPush> since(VersionVector seen) {
-        if (seen.isEmpty() || !state.isAtVersion()) {
+        if (seen.isEmpty() || !state.beyond().isEmpty()) {
             return List.of();
         }
         CausalContext missing = state.received().snapshot().minus(CausalContext.of(seen));

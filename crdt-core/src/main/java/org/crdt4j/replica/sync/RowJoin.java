@@ -167,6 +167,9 @@ public final class RowJoin implements Assemblies.Join {
         DotCover senderSaw = state.settings().rules().senderSaw(row.clock(), header.or(row.floor()));
         entry.join(row, decoded.value(), senderSaw);
         entry.noteRemovals(row, decoded.value(), before, senderSaw);
+        if (!before.isEmpty()) { // no clock shows what the floor has removed
+            state.received().emptiedBy(row.floor());
+        }
         entry.raiseFloor(row.floor());
         state.reindex(entry, before);
         if (scans.isDone(entry.name())) {

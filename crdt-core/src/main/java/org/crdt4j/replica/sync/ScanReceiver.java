@@ -89,6 +89,7 @@ final class ScanReceiver {
                 state.visibility().close(entry);
                 if (entry.joinAbsence(message.seen())) {
                     state.received().emptiedBy(message.seen());
+                    entry.raiseFloor(message.floor()); // it covers the removal, and travels with the object
                     state.changed(entry);
                 }
             }

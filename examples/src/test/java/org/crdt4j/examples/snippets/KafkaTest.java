@@ -13,7 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.examples.broker.LocalBroker;
 import org.crdt4j.kafka.KafkaObjects;
-import org.crdt4j.kafka.ShardVersions;
+import org.crdt4j.kafka.ShardToken;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YText;
@@ -64,8 +64,8 @@ final class KafkaTest {
                 .get(30, TimeUnit.SECONDS);
         // end
         // snippet: kafka-version
-        String token = objects.version("17/items").toText(); // in a header of a response
-        boolean seen = objects.await(ShardVersions.parse(token), Duration.ofSeconds(1)); // at any other instance
+        String token = objects.readToken("17/items").toText(); // in a header of a response
+        boolean seen = objects.await(ShardToken.parse(token), Duration.ofSeconds(1)); // at any other instance
         // end
         assertTrue(seen);
         assertEquals(Set.of("tea", "milk"), objects.<String>set("17/items").elements());

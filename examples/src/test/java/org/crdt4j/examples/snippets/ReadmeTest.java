@@ -2,8 +2,11 @@
 package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,21 @@ final class ReadmeTest {
         assertEquals(
                 List.of("-1", "[o-17]"),
                 Printed.by(() -> showTogether(Replica.builder("eu").open())));
+    }
+
+    @Test
+    void readToken() throws InterruptedException {
+        Replica eu = Replica.builder("eu").open();
+        Replica us = Replica.builder("us").open();
+        eu.onPush(us::receive);
+        // snippet: read-token
+        eu.<String>set("orders").add("o-17");
+        String token = eu.readToken().toText(); // to the client, in a header or a cookie
+
+        boolean seen = us.await(ReadToken.parse(token), Duration.ofSeconds(1)); // its next request, at another service
+        // end
+        assertTrue(seen);
+        assertTrue(us.set("orders").contains("o-17"));
     }
 
     private static void showTogether(Replica replica) {

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.replica.RoutedObjects;
@@ -168,7 +169,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
 
     /**
      * Returns this instance's version of an object's shard. Take it after a change and send it as {@linkplain
-     * ShardVersions#toText text} to an instance that has to {@link #await} the change.
+     * ShardVersions#toText text} to an instance that has to {@link #await(ShardVersions, Duration) await} the change. For what a user has
+     * read, take a {@link #readToken}.
      *
      * @param object the name of the object
      * @return the version of one shard
@@ -190,6 +192,20 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
+     * {@return a token of everything that has been read or written here in the shards of some objects} An instance that {@linkplain
+     * #await(ShardToken, Duration) awaits} it shows no older data of them.
+     *
+     * @param objects the names of the objects
+     */
+    public ShardToken readToken(String... objects) {
+        Map<Integer, ReadToken> tokens = new HashMap<>();
+        for (String object : objects) {
+            tokens.computeIfAbsent(layout.partitionOf(object), partition -> with(object, Replica::readToken));
+        }
+        return new ShardToken(tokens);
+    }
+
+    /**
      * Waits until this instance has reached the versions of another one, so that later reads include those changes. Opens the shards.
      *
      * @param versions the {@link #version} of the other instance
@@ -198,9 +214,19 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      * @throws InterruptedException if the thread was interrupted
      */
     public boolean await(ShardVersions versions, Duration timeout) throws InterruptedException {
+        return await(ShardToken.parse(versions.toText()), timeout);
+    }
+
+    /**
+     * Waits until this instance has everything that the {@link #readToken} of another one stands for. Opens the shards.
+     *
+     * @return whether it arrived in time
+     * @throws InterruptedException if the thread was interrupted
+     */
+    public boolean await(ShardToken token, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
-        check(versions);
-        for (Map.Entry<Integer, VersionVector> each : versions.versions().entrySet()) {
+        check(token);
+        for (Map.Entry<Integer, ReadToken> each : token.tokens.entrySet()) {
             Shard shard = shards.acquire(each.getKey());
             try {
                 if (!shard.replica.await(each.getValue(), Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
@@ -214,33 +240,38 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     /**
-     * Like {@link #await}, but does not block while it waits. Shards that are not open are opened before this method returns.
+     * Like {@link #await(ShardVersions, Duration)}, but does not block while it waits. Shards that are not open are opened before this method returns.
      *
      * @param versions the {@link #version} of the other instance
      * @param timeout how long to wait
      * @return completes with whether it was seen in time
      */
     public CompletableFuture<Boolean> awaitAsync(ShardVersions versions, Duration timeout) {
-        check(versions);
+        return awaitAsync(ShardToken.parse(versions.toText()), timeout);
+    }
+
+    /** Like {@link #await(ShardToken, Duration)}, but does not block while it waits. Shards are opened before this method returns. */
+    public CompletableFuture<Boolean> awaitAsync(ShardToken token, Duration timeout) {
+        check(token);
         CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
-        for (Map.Entry<Integer, VersionVector> each : versions.versions().entrySet()) {
+        for (Map.Entry<Integer, ReadToken> each : token.tokens.entrySet()) {
             all = all.thenCombine(awaitAsync(each.getKey(), each.getValue(), timeout), Boolean::logicalAnd);
         }
         return all;
     }
 
-    private CompletableFuture<Boolean> awaitAsync(int partition, VersionVector version, Duration timeout) {
+    private CompletableFuture<Boolean> awaitAsync(int partition, ReadToken token, Duration timeout) {
         Shard shard = shards.acquire(partition);
         try {
-            return shard.replica.awaitAsync(version, timeout).whenComplete((seen, failure) -> shards.release(shard));
+            return shard.replica.awaitAsync(token, timeout).whenComplete((seen, failure) -> shards.release(shard));
         } catch (RuntimeException failure) {
             shards.release(shard);
             throw failure;
         }
     }
 
-    private void check(ShardVersions versions) {
-        for (int shard : versions.versions().keySet()) {
+    private void check(ShardToken token) {
+        for (int shard : token.tokens.keySet()) {
             if (shard < 0 || shard >= layout.shards()) {
                 throw new IllegalArgumentException(
                         "there is no shard " + shard + ": they have the numbers 0 to " + (layout.shards() - 1));

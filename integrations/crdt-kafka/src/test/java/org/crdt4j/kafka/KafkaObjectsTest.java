@@ -187,6 +187,12 @@ final class KafkaObjectsTest {
                             .mapToInt(ReplicaStats::objects)
                             .sum());
 
+            ShardToken read = ShardToken.parse(office.readToken("cart", "stock").toText());
+            assertEquals(office.version().toText(), read.toText(), "nothing is missing");
+            assertTrue(till.await(read, Duration.ofMinutes(1)));
+            assertTrue(till.awaitAsync(read, Duration.ofMinutes(1)).join());
+            assertFalse(till.await(ShardToken.parse("0:7=2~7=1"), Duration.ZERO));
+
             ShardVersions never = new ShardVersions(Map.of(0, VersionVector.copyOf(Map.of(ReplicaId.of(7), 1L))));
             assertFalse(office.await(never, Duration.ZERO));
             assertFalse(office.awaitAsync(never, Duration.ZERO).join());

@@ -133,6 +133,20 @@ public final class CostLaws<T> {
         return this;
     }
 
+    /* for other laws over the same types and placements */
+
+    List<Placement<T>> placements() {
+        return List.copyOf(placements);
+    }
+
+    ObjIntConsumer<? super T> addition() {
+        return add;
+    }
+
+    List<ObjIntConsumer<? super T>> changes() {
+        return List.copyOf(changes.values());
+    }
+
     boolean readsWhole() {
         return readsWhole;
     }
