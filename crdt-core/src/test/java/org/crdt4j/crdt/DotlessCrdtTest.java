@@ -77,7 +77,7 @@ final class DotlessCrdtTest {
                     }));
         });
         D expected = deltas.stream().reduce(type.bottom(), Delta::join);
-        mutator.apply(object, 7);
+        D unused = mutator.apply(object, 7);
         assertEquals(expected, several, type.name());
     }
 

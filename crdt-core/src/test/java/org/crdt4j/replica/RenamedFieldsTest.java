@@ -60,6 +60,7 @@ class RenamedFieldsTest {
         }
     }
 
+    @SuppressWarnings("TypeParameterUnusedInFormals") // Each test knows the class that it has registered.
     private static <T> T item(Replica replica) {
         try (replica) {
             assertEquals(Set.of("item"), replica.names());

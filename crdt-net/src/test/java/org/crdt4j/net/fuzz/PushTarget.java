@@ -40,7 +40,8 @@ public final class PushTarget {
 
     private static void checkRestored(byte[] body) {
         PushPacker packer = new PushPacker(SENDER);
-        if (packer.add(body) && packer.add(body)) {
+        boolean hasFirst = packer.add(body);
+        if (hasFirst && packer.add(body)) {
             List<Data> pushes = unpack(packer.take().body());
             if (pushes.size() != 2 || !pushes.stream().allMatch(push -> Arrays.equals(body, push.body()))) {
                 throw new IllegalStateException("a push is restored as " + pushes);

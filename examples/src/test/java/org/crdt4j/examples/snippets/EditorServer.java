@@ -12,6 +12,7 @@ import org.java_websocket.drafts.Draft_6455;
 import org.java_websocket.handshake.ClientHandshake;
 import org.java_websocket.server.WebSocketServer;
 
+@SuppressWarnings("AddressSelection") // A literal address needs no lookup.
 // snippet: yjs-server
 public class EditorServer extends WebSocketServer {
     private final YEndpoint<String> endpoint;

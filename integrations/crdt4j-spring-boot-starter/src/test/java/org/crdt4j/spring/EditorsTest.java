@@ -62,7 +62,7 @@ final class EditorsTest {
             message[1] = (byte) step;
             message[2] = (byte) content.length;
             System.arraycopy(content, 0, message, 3, content.length);
-            socket.sendBinary(ByteBuffer.wrap(message), true);
+            socket.sendBinary(ByteBuffer.wrap(message), true).join();
         }
 
         /** Takes updates until the text is there. */
