@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.crdt4j.document.Place;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.sequence.Editable;
@@ -79,7 +80,9 @@ record Edited(String type, Placement<? extends Editable> placement) {
 
     static List<String> elementsOf(Editable live) {
         if (live instanceof EditableList<?>) {
-            return List.copyOf(asList(live).snapshot());
+            return IntStream.range(0, asList(live).size())
+                    .mapToObj(asList(live)::get)
+                    .toList();
         }
         String text = live instanceof RichText rich ? rich.text() : ((Text) live).value();
         return text.isEmpty() ? List.of() : Arrays.asList(text.split(""));
