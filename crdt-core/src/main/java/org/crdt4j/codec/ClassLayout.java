@@ -4,7 +4,7 @@ package org.crdt4j.codec;
 import java.util.List;
 
 /**
- * The order in which the components of a registered record, or the fields of a plain class, are stored. Replicas compare their layouts.
+ * The order in which the components of a registered record, or the fields of a plain class, are stored. Replicas compare them with those of peers and storages.
  *
  * @param id the number of the class
  * @param name its simple name

@@ -153,7 +153,7 @@ public final class Codec {
 
     /**
      * Returns the fields of the registered plain classes in the order in which they are stored, as "Class.field" before any renaming that a history
-     * declares. A storage keeps this order, so that an undeclared renaming is refused instead of swapping values.
+     * declares. {@link #layouts} also has the records.
      *
      * @return the fields by the id of their class
      */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,12 +95,17 @@ final class ClassConflictTest {
     }
 
     static List<Pair> conflicting() {
+        List<Pair> pairs = new ArrayList<>(movedFields());
+        pairs.add(new Pair(codec(Flight.class, Person.class), codec(Person.class, Flight.class)));
+        return pairs;
+    }
+
+    static List<Pair> movedFields() {
         return List.of(
                 new Pair(RELEASED, SWAPPED),
                 new Pair(RELEASED, codec(Inserted.class)),
                 new Pair(RELEASED, codec(Shorter.class)),
                 new Pair(RELEASED, codec(Swapped.class, ClassHistory.start("to", "from"))),
-                new Pair(codec(Flight.class, Person.class), codec(Person.class, Flight.class)),
                 new Pair(codec(Before.Item.class), codec(After.Item.class)));
     }
 
@@ -208,40 +214,82 @@ final class ClassConflictTest {
     }
 
     @Test
-    void pushes_areRefusedUntilTheWriterIsCorrected_andNothingIsLost() {
-        Storage storage = new InMemoryStorage();
+    void pushes_areRefusedUntilTheWriterIsCorrected() {
         Replica good = replica(1, RELEASED).open();
-        try (Replica bad = replica(2, SWAPPED).storage(storage).open()) {
-            Talk.among(good, bad);
-            byte[] push = Talk.push(bad, writer -> writer.register("back").assign(new Swapped("DUB", "MAD")));
-            assertThrows(IncompatibleTypeException.class, () -> good.receive(push));
-            byte[] toBad = Talk.push(good, writer -> writer.register("out").assign(FLIGHT));
-            assertThrows(IncompatibleTypeException.class, () -> bad.receive(toBad));
-            bad.counter("sold").increment();
-            bad.register("back").delete();
-        }
+        Replica bad = replica(2, SWAPPED).open();
+        Talk.among(good, bad);
+        byte[] fromBad = Talk.push(bad, writer -> writer.register("back").assign(new Swapped("DUB", "MAD")));
+        assertThrows(IncompatibleTypeException.class, () -> good.receive(fromBad));
+        byte[] toBad = Talk.push(good, writer -> writer.register("out").assign(FLIGHT));
+        assertThrows(IncompatibleTypeException.class, () -> bad.receive(toBad));
+
         Replica corrected = replica(2, codec(Swapped.class, ClassHistory.start("from", "to")))
-                .storage(storage)
                 .open();
         Talk.among(corrected, good);
         assertEquals(
                 Optional.of(new Swapped("MAD", "DUB")),
                 corrected.register("out").value());
         good.receive(Talk.push(corrected, writer -> writer.counter("sold").increment()));
-        assertEquals(2, good.counter("sold").value());
+        assertEquals(1, good.counter("sold").value());
     }
 
     @Test
     void correctedWriterThatAnnouncesNothing_isAcceptedAfterAnAnswer() {
-        Storage storage = new InMemoryStorage();
         Replica good = replica(1, RELEASED).open();
-        try (Replica bad = replica(2, SWAPPED).storage(storage).open()) {
-            Talk.among(good, bad);
-        }
-        Replica older = replica(2, RELEASED).storage(storage).open();
+        Talk.among(good, replica(2, SWAPPED).open());
+        Replica older = replica(2, RELEASED).open();
         older.counter("sold").increment();
         Talk.answer(older, good).forEach(good::receive);
         good.receive(Talk.push(older, writer -> writer.counter("sold").increment()));
         assertEquals(2, good.counter("sold").value());
+    }
+
+    @Test
+    void changesOfTheWrongVersion_reachTheOthersThroughACorrectedReplica() {
+        Replica good = replica(1, RELEASED).open();
+        Replica bad = replica(2, SWAPPED).open();
+        bad.counter("sold").increment();
+        bad.register("back").assign(new Swapped("DUB", "MAD"));
+        Talk.among(good, bad);
+
+        bad.register("back").delete();
+        Replica corrected = replica(3, RELEASED).open();
+        bad.messagesSince(corrected.version()).forEachRemaining(corrected::receive);
+        Talk.among(good, corrected);
+        assertEquals(Set.of("sold"), good.names());
+        assertEquals(1, good.counter("sold").value());
+    }
+
+    private static Storage storageOf(Codec codec) {
+        Storage storage = new InMemoryStorage();
+        try (Replica replica = replica(1, codec).storage(storage).open()) {
+            replica.counter("sold").increment();
+        }
+        return storage;
+    }
+
+    private static void assertOpens(Storage storage, Codec codec) {
+        try (Replica replica = replica(1, codec).storage(storage).open()) {
+            assertEquals(1, replica.counter("sold").value());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("movedFields")
+    void storage_doesNotOpenWithMovedFields_andStaysAsItWas(Pair pair) {
+        Storage storage = storageOf(pair.one);
+        IncompatibleTypeException refusal = assertThrows(
+                IncompatibleTypeException.class,
+                () -> replica(1, pair.other).storage(storage).open());
+        assertTrue(String.valueOf(refusal.getMessage()).contains("class 100"), refusal::toString);
+        assertOpens(storage, pair.one);
+    }
+
+    @ParameterizedTest
+    @MethodSource("compatible")
+    void storage_opensAfterALegitimateChange_andAfterItsRollback(Pair pair) {
+        Storage storage = storageOf(pair.one);
+        assertOpens(storage, pair.other);
+        assertOpens(storage, pair.one);
     }
 }

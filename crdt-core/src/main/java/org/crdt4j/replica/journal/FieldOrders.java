@@ -8,17 +8,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.sync.ClassConflicts;
 import org.crdt4j.set.Elements;
 import org.crdt4j.set.GrowOnlySet;
 
 /**
- * Records the order in which the fields of plain classes are stored. The order follows from the field names, which are not stored with the values. So after
- * an undeclared renaming, fields of one type would silently swap their values. Guarded by the replica's lock.
+ * Records the order in which the components of records and the fields of plain classes are stored. Their names are not stored with the values,
+ * so after an undeclared change, fields of one type would silently swap their values. Guarded by the replica's lock.
  */
 final class FieldOrders {
 
@@ -59,39 +61,33 @@ final class FieldOrders {
      */
     List<byte[]> adopt(Codec codec) {
         List<byte[]> records = new ArrayList<>();
-        codec.fieldOrders().forEach((id, fields) -> {
-            List<String> before = stored.getOrDefault(id, List.of());
-            if (before.size() == fields.size()) {
-                checkPositions(id, before, fields);
+        for (ClassLayout layout : codec.layouts()) {
+            List<String> fields = layout.firstNames();
+            List<String> before = stored.getOrDefault(layout.id(), List.of());
+            check(before, layout);
+            /* The stored order stays for a rollback if this class cannot read all stored values whole. */
+            boolean readsAll = before.isEmpty()
+                    || before.size() == fields.size()
+                    || (layout.isRecord() && before.size() < fields.size());
+            if (fields.size() > 1 && !before.equals(fields) && readsAll) {
+                stored.put(layout.id(), fields);
+                records.add(record(layout.id(), fields, codec));
             }
-            /* values of a class with more or fewer fields cannot be read, and stay as they are for a rollback */
-            if (fields.size() > 1 && !before.equals(fields) && (before.isEmpty() || before.size() == fields.size())) {
-                stored.put(id, fields);
-                records.add(record(id, fields, codec));
-            }
-        });
+        }
         return records;
     }
 
-    private static void checkPositions(int id, List<String> before, List<String> fields) {
-        List<String> then = withoutClasses(before);
-        List<String> now = withoutClasses(fields);
-        for (int position = 0; position < now.size(); position++) {
-            if (!now.get(position).equals(then.get(position)) && then.contains(now.get(position))) {
-                String start = before.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
-                throw new IncompatibleTypeException("the storage has the fields of class " + id + " in the order "
-                        + before
-                        + ", and they would be read as " + fields
-                        + ", with swapped values. Nothing was changed: declare what was renamed,"
-                        + " by register(type, " + id + ", ClassHistory.start(" + start + ").renamed(from, to))");
-            }
+    private static void check(List<String> before, ClassLayout layout) {
+        boolean wasRecord = before.stream().noneMatch(name -> name.contains("."));
+        if (ClassConflicts.hasMovedFields(
+                new ClassLayout(layout.id(), layout.name(), wasRecord, before, before), layout)) {
+            String start = before.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
+            throw new IncompatibleTypeException("the storage has the fields of class " + layout.id() + " in the order "
+                    + before + ", and they would be read as " + layout.firstNames()
+                    + ", with swapped values. Nothing was changed: declare what was "
+                    + (wasRecord ? "changed" : "renamed") + ", by register(type, " + layout.id()
+                    + ", ClassHistory.start(" + start + ")" + (wasRecord ? "..." : ".renamed(from, to)") + ")");
         }
-    }
-
-    private static List<String> withoutClasses(List<String> fields) {
-        return fields.stream()
-                .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                .toList();
     }
 
     /** Returns the records of all classes, including those that are not registered now. */
