@@ -2,6 +2,7 @@
 package org.crdt4j.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
@@ -17,6 +19,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.house.Scale;
 import org.crdt4j.op.OpReplica;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
 /** Operations that arrive together are merged in one pass, and reported once. */
@@ -38,6 +41,41 @@ final class TreeMergeTest {
         bob.join(ann.inOneDelta(() -> List.of(1, 2, 3).forEach(id -> ann.update(tree -> tree.addTop(id)))));
         assertEquals(1, reports.size());
         assertEquals(bob.object().value(), reports.get(0).added());
+    }
+
+    @Test
+    void replayedPushes_areReportedOnce() {
+        var type = MovableTree.<Integer, String>type();
+        try (Replica ann = Replica.builder("ann").open();
+                Replica bob =
+                        Replica.builder("bob").listenerExecutor(Runnable::run).open()) {
+            var tree = ann.operations("tree", type);
+            tree.update(it -> it.addTop(0));
+            // A row of this set costs more than the pushes, so they are replayed.
+            ann.<Integer>set("large").addAll(IntStream.range(0, 1_000).boxed().toList());
+            ann.deltasSince(bob.version()).forEach(bob::receive);
+            bob.operations("tree", type).onChange(change -> reports.add(change.change()));
+            for (int id : List.of(1, 2, 3)) {
+                tree.update(it -> it.add(id, 0));
+                ann.set("large").remove(id);
+            }
+            ann.deltasSince(bob.version()).forEach(bob::receive);
+            assertEquals(1, reports.size());
+            assertEquals(
+                    tree.read(MovableTree::value).subList(1, 4), reports.get(0).added());
+
+            tree.update(it -> it.add(4, 0));
+            tree.delete();
+            tree.update(it -> it.addTop(5));
+            ann.set("large").remove(4);
+            ann.deltasSince(bob.version()).forEach(bob::receive);
+            Set<Integer> known = new HashSet<>(Set.of(0));
+            for (TreeChange<Integer, String> change : reports) {
+                change.added().forEach(node -> assertTrue(known.add(node.id())));
+                change.removed().forEach(node -> assertTrue(known.remove(node.id())));
+            }
+            assertEquals(Set.of(5), known);
+        }
     }
 
     @Test

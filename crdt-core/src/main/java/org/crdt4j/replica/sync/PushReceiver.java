@@ -2,8 +2,12 @@
 package org.crdt4j.replica.sync;
 
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
@@ -32,6 +36,9 @@ final class PushReceiver {
 
     /* An event on several objects is applied to all or none: all parts are decoded and checked before the first is joined. A part that
      * has already arrived in a row is skipped. */
+
+    /* limits the depth of the stack */
+    private static final int MOST_COMBINED = 64;
 
     private final ReplicaState state;
     private final IdentityGuard guard;
@@ -144,6 +151,41 @@ final class PushReceiver {
 
     /** Handles the events that a peer has sent again. A refused one does not block the others. */
     Reaction onEvents(Message.Events events, Consumer<Message> store) {
+        Reaction[] reaction = new Reaction[1];
+        inOneReport(repeatedIn(events).iterator(), () -> reaction[0] = joinEach(events, store));
+        return reaction[0];
+    }
+
+    /* returns the operation-based objects that several of the events change */
+    private Set<ObjectEntry<?, ?, ?>> repeatedIn(Message.Events events) {
+        Set<String> names = new HashSet<>();
+        Set<ObjectEntry<?, ?, ?>> repeated = new LinkedHashSet<>();
+        for (Message.AnyPush event : events.events()) {
+            for (Message.Part part : event.parts()) {
+                ObjectEntry<?, ?, ?> entry = state.objects().get(part.row().name());
+                if (entry != null
+                        && entry.operations().isPresent()
+                        && !names.add(entry.name())
+                        && repeated.size() < MOST_COMBINED) {
+                    repeated.add(entry);
+                }
+            }
+        }
+        return repeated;
+    }
+
+    /* For each report of a late move, a tree undoes and redoes all later ones. */
+    private void inOneReport(Iterator<ObjectEntry<?, ?, ?>> objects, Runnable joins) {
+        if (!objects.hasNext()) {
+            joins.run();
+            return;
+        }
+        ObjectEntry<?, ?, ?> entry = objects.next();
+        state.visibility().close(entry);
+        entry.operations().orElseThrow().object().inOneReport(() -> inOneReport(objects, joins));
+    }
+
+    private Reaction joinEach(Message.Events events, Consumer<Message> store) {
         boolean grew = false;
         boolean waits = false;
         for (Message.AnyPush event : events.events()) {
