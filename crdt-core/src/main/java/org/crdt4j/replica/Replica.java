@@ -26,6 +26,8 @@ import org.crdt4j.replica.compaction.Compaction;
 import org.crdt4j.replica.compaction.Retention;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
+import org.crdt4j.replica.exchange.RefusedByPeers;
+import org.crdt4j.replica.exchange.RefusedHere;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 import org.crdt4j.replica.identity.ReuseCheck;
@@ -100,6 +102,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Synchronizer synchronizer;
     private final Incoming.Decoder decoder;
     private final Reception reception;
+    private final RefusedHere refusedHere;
+    private final RefusedByPeers refusedByPeers;
     private final UnreadableObjects unreadable;
     private final UnconfirmedEvents unconfirmed;
     private final Explanations explanations;
@@ -157,6 +161,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new ReuseCheck(state, unconfirmed, replies),
                 reconciliation);
         decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
+        refusedHere = new RefusedHere(state, replies);
+        refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), replicaLock.calls);
         reception = new Reception(
                 state.visibility(),
                 state.counters(),
@@ -167,6 +173,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 listeners,
                 waiters,
                 upkeep,
+                refusedHere,
+                refusedByPeers,
                 retirement::leaveIdentity);
 
         succession = new Succession(retirement.handover());
@@ -368,6 +376,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         List<byte[]> messages = new ArrayList<>();
         return replicaLock.changing(() -> {
             replies.deltas(prepare(seen)).forEachRemaining(messages::add);
+            messages.addAll(refusedHere.noticesFor(seen));
             return messages;
         });
     }
@@ -431,6 +440,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
         Objects.requireNonNull(first, "first");
         return replicaLock.changing(() -> listeners.add(prefix, first, listener));
+    }
+
+    @Override
+    public Subscription onRefusedByPeer(Consumer<? super Refusal> listener) {
+        return refusedByPeers.add(Objects.requireNonNull(listener, "listener"));
     }
 
     @Override

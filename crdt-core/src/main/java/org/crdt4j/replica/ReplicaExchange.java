@@ -112,6 +112,19 @@ public sealed interface ReplicaExchange permits Replica {
     Optional<byte[]> audit();
 
     /**
+     * Calls a listener when a peer reports that it refuses changes made here, for example because this replica's clock is ahead. The changes
+     * stay here and are sent again; the peer accepts them once the cause is gone. Reports are also logged, and counted in {@link
+     * ReplicaStats#refused}.
+     *
+     * <p>A report arrives with the peer's replies, its {@link #deltasSince} or its export. Each peer's refusal of the same changes is passed on once.
+     * Peers before 0.3.0 report nothing.
+     *
+     * @param listener receives the object, and an exception of the type with which the peer refused it; called outside of any lock
+     * @return ends it
+     */
+    Subscription onRefusedByPeer(Consumer<? super Refusal> listener);
+
+    /**
      * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as an
      * identity that was reused after its state was lost. Both replicas are notified. One of them then reissues all that differs under new
      * events, so that what was visible on one side is visible on both; see docs/sync-protocol.md.

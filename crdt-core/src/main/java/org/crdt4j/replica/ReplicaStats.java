@@ -23,7 +23,8 @@ import org.crdt4j.replica.store.UnencodableObjects;
  * @param divergences how often a peer with the same version had different content; each case indicates a fault
  * @param collected empty objects that it has dropped
  * @param refused refused messages and rows, and objects that could not be sent or stored completely, by exception name;
- * {@code StorageFailure} is counted once if the storage has failed, see {@link #hasStorageFailed}
+ * {@code StorageFailure} is counted once if the storage has failed, see {@link #hasStorageFailed}; {@code RefusedByPeer} counts
+ * the reports of {@link Replica#onRefusedByPeer}
  * @param listenerFailures listener calls that threw an exception
  * @param pendingOperations received operations that cannot be applied yet because others are missing
  * @param missingOperations those missing operations; if this does not return to 0, something is lost
@@ -97,6 +98,9 @@ public record ReplicaStats(
             ReplicaCounters counters, UnencodableObjects withheld, boolean hasStorageFailed) {
         Map<String, Long> all = new TreeMap<>(counters.refused());
         withheld.failures().forEach((failure, count) -> all.merge(failure, count, Long::sum));
+        if (counters.get(Metric.REFUSED_BY_PEERS) > 0) {
+            all.put("RefusedByPeer", counters.get(Metric.REFUSED_BY_PEERS));
+        }
         if (hasStorageFailed) {
             all.put(STORAGE_FAILURE, 1L);
         }

@@ -7,9 +7,10 @@
  * <ul>
  *   <li>{@code VersionMark} tells a peer of any version what the sender reads. It travels as an entry of a version.
  *   <li>{@code EventsAhead} marks the waiting events of a pull in a way that 0.1.0 ignores.
+ *   <li>{@code RefusalNotice} goes to peers of an unknown version, in a form that 0.1.0 and 0.2.0 ignore.
  * </ul>
  *
- * <p>A new message needs nothing here: it gets a {@code Capability}. Forms that only older nodes send are read in {@code message}, like all
+ * <p>A new reply to a request needs nothing here: it gets a {@code Capability}. Forms that only older nodes send are read in {@code message}, like all
  * forms: {@code Message.SummarisedRows}.
  *
  * <p>Invariants:

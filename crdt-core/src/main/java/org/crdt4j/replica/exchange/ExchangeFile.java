@@ -16,7 +16,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
@@ -78,7 +80,7 @@ public final class ExchangeFile {
 
     /** Verifies the whole file, then passes its messages to a replica. Returns the refusals of single objects. */
     public static List<Refusal> read(Path file, Function<List<byte[]>, List<Reaction>> receiver) {
-        List<Refusal> refusals = new ArrayList<>();
+        Map<String, Refusal> refusals = new LinkedHashMap<>(); // each piece of a large object is refused
         List<byte[]> batch = new ArrayList<>();
         int[] bytes = new int[1];
         try {
@@ -95,15 +97,17 @@ public final class ExchangeFile {
             throw new UncheckedIOException("cannot read " + file + ": " + e, e);
         }
         take(batch, receiver, refusals);
-        return List.copyOf(refusals);
+        return List.copyOf(refusals.values());
     }
 
     /* a replica stops before a message that it refuses, and throws if that is the first one */
     private static void take(
-            List<byte[]> batch, Function<List<byte[]>, List<Reaction>> receiver, List<Refusal> refusals) {
+            List<byte[]> batch, Function<List<byte[]>, List<Reaction>> receiver, Map<String, Refusal> refusals) {
         while (!batch.isEmpty()) {
             List<Reaction> reactions = receiver.apply(List.copyOf(batch));
-            reactions.forEach(reaction -> refusals.addAll(reaction.refusals()));
+            for (Reaction reaction : reactions) {
+                reaction.refusals().forEach(refusal -> refusals.putIfAbsent(refusal.object(), refusal));
+            }
             batch.subList(0, reactions.size()).clear();
         }
     }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.compat.RefusalNotice;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.message.Message;
@@ -30,6 +31,8 @@ public final class Reception {
     private final Listeners listeners;
     private final Waiters waiters;
     private final Upkeep upkeep;
+    private final RefusedHere refusedHere;
+    private final RefusedByPeers refusedByPeers;
 
     /* takes a new identity, or throws its argument */
     private final Consumer<DuplicateReplicaException> leaveIdentity;
@@ -44,6 +47,8 @@ public final class Reception {
             Listeners listeners,
             Waiters waiters,
             Upkeep upkeep,
+            RefusedHere refusedHere,
+            RefusedByPeers refusedByPeers,
             Consumer<DuplicateReplicaException> leaveIdentity) {
         this.visibility = visibility;
         this.counters = counters;
@@ -54,6 +59,8 @@ public final class Reception {
         this.listeners = listeners;
         this.waiters = waiters;
         this.upkeep = upkeep;
+        this.refusedHere = refusedHere;
+        this.refusedByPeers = refusedByPeers;
         this.leaveIdentity = leaveIdentity;
     }
 
@@ -103,14 +110,33 @@ public final class Reception {
 
     private Reaction apply(Incoming incoming) {
         Message message = incoming.message();
+        RefusalNotice notice = RefusalNotice.in(message);
+        if (notice != null) {
+            refusedByPeers.receive(notice);
+            return Reactions.NOTHING;
+        }
         Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            return applyUnderAnyIdentity(message, store);
+            return withNotices(message, applyUnderAnyIdentity(message, store));
+        } catch (CrdtException refusal) {
+            refusedHere.add(message, refusal);
+            throw refusal;
         } finally {
             visibility.publish();
         }
+    }
+
+    private Reaction withNotices(Message message, Reaction reaction) {
+        if (counters.refusedParts().isEmpty()) {
+            return reaction;
+        }
+        Reaction telling = reaction;
+        for (byte[] notice : refusedHere.add(message, counters.refusedParts())) {
+            telling = Reactions.replyingFirst(notice, telling);
+        }
+        return telling;
     }
 
     private Reaction applyUnderAnyIdentity(Message message, Consumer<Message> store) {

@@ -8,7 +8,8 @@
  *   <li>{@code Incoming.Decoder} decodes a message before the replica's lock is taken.
  *   <li>Under the lock, {@code Reception} passes it to the protocol, stores what was applied, publishes it to readers, tells listeners
  *       and waiters, and runs the upkeep.
- *   <li>{@code Waiters} has the threads and futures that wait for a version.
+ *   <li>{@code RefusedHere} tells writers which of their events were refused; at the writer, {@code RefusedByPeers} tells the application.
+ *   <li>{@code Waiters} has the threads and futures that wait for a version or a token.
  *   <li>{@code ExchangeFile} is the format of exported messages.
  * </ul>
  *

@@ -47,7 +47,7 @@ public final class PieceReceiver {
                 return join(last, header, store) ? last.closing() : null;
             }
         } catch (CrdtException refusal) {
-            state.counters().refused(refusal);
+            state.counters().refused(piece.row().name(), refusal);
         }
         return null;
     }

@@ -19,6 +19,8 @@ public enum Metric {
     DIVERGENCES,
     /** Empty objects that were dropped. */
     COLLECTED,
+    /** Refusals of local changes that peers have reported. */
+    REFUSED_BY_PEERS,
     /** Changes of identity. */
     IDENTITIES
 }

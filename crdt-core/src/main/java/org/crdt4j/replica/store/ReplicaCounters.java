@@ -47,6 +47,11 @@ public final class ReplicaCounters {
         refusedParts.add(new Refusal(object, refusal));
     }
 
+    /** Returns the refused parts of the present message. The caller must not change the list. */
+    public List<Refusal> refusedParts() {
+        return refusedParts;
+    }
+
     /** Returns the parts refused since the previous call. */
     public List<Refusal> takeRefusedParts() {
         if (refusedParts.isEmpty()) {

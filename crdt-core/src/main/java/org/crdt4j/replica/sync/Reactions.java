@@ -30,7 +30,7 @@ public final class Reactions {
     }
 
     /** Puts a message before the replies of a reaction. */
-    static Reaction replyingFirst(byte[] first, Reaction reaction) {
+    public static Reaction replyingFirst(byte[] first, Reaction reaction) {
         Iterator<byte[]> replies = new Iterator<>() {
             private boolean isFirst = true;
 

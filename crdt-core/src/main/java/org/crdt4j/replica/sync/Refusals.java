@@ -19,7 +19,7 @@ public final class Refusals {
     private final ReplicaCounters counters;
     private VersionVector asked = VersionVector.empty();
 
-    /** The version that was requested when the latest refusal occurred. */
+    /** The versions that were requested when the refusals occurred. */
     private VersionVector answered = VersionVector.empty();
 
     private long refusedBefore;
@@ -34,19 +34,23 @@ public final class Refusals {
     /**
      * Whether to request what a peer has and this replica lacks. After a refusal, requests become less and less frequent until nothing is missing; if the peer
      * also has something new, at least one in four is made. An answer without a refusal does not reset this: it may be late, incomplete, or from a peer that
-     * lacks the same content.
+     * lacks the same content. A peer that has none of that content is always asked.
      */
     boolean isWorthAsking(VersionVector theirs) {
         long refused = counters.refusals();
         if (refused != refusedBefore) {
             refusedBefore = refused;
-            answered = asked;
+            answered = isRefusing ? answered.join(asked) : asked;
             isRefusing = true;
         }
         isRefusing = isRefusing && !received.version().covers(answered);
-        repetitions = isRefusing ? repetitions + 1 : 0;
-        if (!isDue(theirs)) {
-            return false;
+        if (!isRefusing) {
+            repetitions = 0;
+        } else if (!received.version().covers(theirs.meet(answered))) {
+            repetitions++;
+            if (!isDue(theirs)) {
+                return false;
+            }
         }
         asked = theirs;
         return true;

@@ -240,10 +240,11 @@ final class Peers {
         }
         boolean grew = reaction.grew();
         boolean answer = data.kind() == Data.Kind.PART || data.kind() == Data.Kind.END;
+        boolean asksForMore =
+                answer && reaction.replies().hasNext() && reaction.refusals().isEmpty(); // notices ask for nothing
         if (data.kind() == Data.Kind.PART) {
             antiEntropy.answering(peer.replica(), now);
-        } else if (data.kind() == Data.Kind.DIGEST
-                || (answer && reaction.replies().hasNext())) {
+        } else if (data.kind() == Data.Kind.DIGEST || asksForMore) {
             antiEntropy.compared(peer.replica(), now);
         } else if (answer && antiEntropy.answered(peer.replica(), now)) {
             outputs.deadlineMoved();

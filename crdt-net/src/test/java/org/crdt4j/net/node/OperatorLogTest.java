@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -25,6 +26,7 @@ import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.net.transport.Authority;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -124,11 +126,31 @@ final class OperatorLogTest {
                 assertTrue(other.awaitPeers(1, Duration.ofMinutes(2)));
                 assertTrue(log.await("right: the clocks"), log::toString);
                 assertTrue(taken.await(2, TimeUnit.MINUTES), "the stock has nothing to do with a clock");
+                assertTrue(
+                        log.await("ahead: replica " + right.id() + " refuses this replica's changes"), log::toString);
             }
             assertEquals(
                     1,
                     log.with("right: the clocks of this node and of ahead at").size(),
                     log::toString);
+        }
+    }
+
+    @Test
+    void writerWhosePushIsRefused_isTold() throws Exception {
+        try (Replica ahead = Replica.builder("ahead")
+                        .time(() -> Instant.now().plus(Duration.ofMinutes(10)))
+                        .open();
+                Replica right = Replica.builder("right").open();
+                GossipNode one = node(ahead).start();
+                GossipNode other = node(right, one.address().toString()).start()) {
+            CompletableFuture<Refusal> told = new CompletableFuture<>();
+            ahead.onRefusedByPeer(told::complete);
+            assertTrue(other.awaitPeers(1, Duration.ofMinutes(2)));
+            ahead.counter("stock").increment();
+            assertTrue(right.await(ahead.readToken(), Duration.ofMinutes(2)));
+            ahead.register("price").assign(1);
+            assertEquals("price", told.get(2, TimeUnit.MINUTES).object());
         }
     }
 

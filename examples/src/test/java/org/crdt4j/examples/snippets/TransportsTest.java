@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +31,7 @@ class TransportsTest {
         return replies;
     }
 
-    /** What the client does, now and again: afterwards both have the same. */
+    /** What the client does, at intervals: afterwards both have the same, except for refused changes. */
     static void exchange(Replica replica, Function<byte[], List<byte[]>> send) {
         Deque<byte[]> messages = new ArrayDeque<>(List.of(replica.digest()));
         while (!messages.isEmpty()) {
@@ -63,6 +64,22 @@ class TransportsTest {
             exchange(client, message -> answer(server, message));
             assertEquals(client.set("tags").snapshot(), server.set("tags").snapshot());
             assertEquals(client.version(), server.version());
+        }
+    }
+
+    @Test
+    void refusedChange_isReportedToItsWriter() throws Throwable {
+        try (Replica client = Replica.builder("client")
+                        .time(() -> Instant.now().plusSeconds(600))
+                        .open();
+                Replica server = Replica.builder("server").open()) {
+            // snippet: refused
+            client.onRefusedByPeer(refusal -> System.out.println("not saved: " + refusal.object()));
+            // end
+            client.register("title").assign("hello");
+            assertEquals(
+                    List.of("not saved: title"),
+                    Printed.by(() -> exchange(client, message -> answer(server, message))));
         }
     }
 
