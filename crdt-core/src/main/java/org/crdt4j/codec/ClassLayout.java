@@ -2,6 +2,7 @@
 package org.crdt4j.codec;
 
 import java.util.List;
+import org.crdt4j.annotation.InternalApi;
 
 /**
  * The order in which the components of a registered record, or the fields of a plain class, are stored. Replicas compare them with those of peers and storages.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param firstNames for each position, the name before any change that a {@link ClassHistory} declares
  * @param names for each position, the latest name
  */
+@InternalApi
 public record ClassLayout(int id, String name, boolean isRecord, List<String> firstNames, List<String> names) {
     /** Copies the lists, which must be equally long. */
     public ClassLayout {

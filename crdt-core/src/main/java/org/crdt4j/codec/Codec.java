@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -153,7 +154,7 @@ public final class Codec {
 
     /**
      * Returns the fields of the registered plain classes in the order in which they are stored, as "Class.field" before any renaming that a history
-     * declares. {@link #layouts} also has the records.
+     * declares.
      *
      * @return the fields by the id of their class
      */
@@ -168,6 +169,7 @@ public final class Codec {
     }
 
     /** {@return the layouts of the registered records and plain classes, ordered by id} */
+    @InternalApi
     public List<ClassLayout> layouts() {
         return classes.registered().stream()
                 .sorted(Comparator.comparingInt(KnownClass::id))
