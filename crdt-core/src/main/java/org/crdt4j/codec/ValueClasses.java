@@ -49,7 +49,7 @@ final class ValueClasses {
         formats[Tag.OWN] = new LengthPrefixed<>(ofOwnClass::write, ofOwnClass::read);
     }
 
-    /** Returns whether values of a class or its subclasses have been stored without registration since the first version. */
+    /** Returns whether values of a class or its subclasses have been stored without registration since 0.1.0. */
     static boolean isBuiltIn(Class<?> type) {
         return Stream.concat(
                         Scalars.TAGS.keySet().stream(),

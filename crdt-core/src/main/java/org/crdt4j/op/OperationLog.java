@@ -245,7 +245,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
     private static final class Format<O, S extends Delta<S>> implements WireFormat<OperationLog<O, S>> {
 
         /* A generation other than 0 precedes the log, in the form of a base that no log has: no events, operations of a replica that does
-         * not exist, and the last possible time. The first release refuses that time as too far ahead and keeps the connection. It would
+         * not exist, and the last possible time. Version 0.1.0 refuses that time as too far ahead and keeps the connection. It would
          * close the connection at unknown bytes, and it must not accept the log, since it would mix generations. */
         private static final ReplicaId GENERATION = new ReplicaId(0x6372_6474_346A_0001L, 0);
         private static final long LAST_TIME = HybridTimestamp.MAX.packed();

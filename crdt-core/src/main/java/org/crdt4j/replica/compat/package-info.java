@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What exists only for older nodes and older files. Each class says which release needs it.
+ * The forms that exist only because older nodes refuse unknown messages. Current nodes use them too, until they know what a peer reads. Each
+ * class says which release needs it.
  *
  * <p>Entry points:
  *

@@ -147,7 +147,7 @@ public final class Checkpoint {
         large = new LargePart(encoder, made -> portion.putAll(made.get()));
     }
 
-    /* An object that fits into a message is stored as one row, which the first release can read. Only a short row is encoded under the
+    /* An object that fits into a message is stored as one row, which 0.1.0 can read. Only a short row is encoded under the
      * lock. */
     private void put(ObjectEntry<?, ?, ?> entry) {
         VersionVector floor = entry.floor();

@@ -24,7 +24,7 @@ import org.crdt4j.set.GrowOnlySet;
  */
 final class FieldOrders {
 
-    /* The record of a class is a row without events, which the first release reads and ignores. Its elements are "id position name". */
+    /* The record of a class is a row without events, which 0.1.0 reads and ignores. Its elements are "id position name". */
     private static final String OBJECT = "\u0000fields";
 
     private final Map<Integer, List<String>> stored = new TreeMap<>();

@@ -13,13 +13,14 @@
  * </ul>
  *
  * <p>The protocol decides in {@code RowBatch} that an object is too large, by the sizes in {@code BatchLimits}, and joins the complete
- * row through {@code Assemblies.Join}.
+ * row through {@code Assemblies.Join}. {@code Replies} sends the pieces, and {@code Incoming.Decoder} unites them before it takes the lock.
  *
  * <p>Invariants:
  *
  * <ul>
  *   <li>Pieces change nothing until all have arrived. So their order does not matter, and an interrupted transfer needs no rollback.
- *   <li>Pieces are made of a snapshot and united without the replica's lock, so a large object blocks no other.
+ *   <li>Pieces are made of a snapshot and united without the replica's lock, so a large object blocks no other. Only the pieces of
+ *       a local update are made under it.
  *   <li>The last piece is stored only when the row is joined. During recovery it shows that the row was complete.
  * </ul>
  */

@@ -32,7 +32,7 @@ public abstract sealed class CallbackQueue permits ListenerQueue, SinkQueue {
     private static final int CALLS_OF_A_TASK = 100;
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
-    /* returned by poll instead of a merged call, which is made under the replica's lock */
+    /* returned by poll instead of a merged call, which is created under the replica's lock */
     private static final Runnable MERGED = CallbackQueue::callNothing;
 
     /** A list of only this queue, so that a change that affects no other queue allocates none. */

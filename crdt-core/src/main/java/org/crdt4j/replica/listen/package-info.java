@@ -16,7 +16,7 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>Application code never runs under the replica's lock, and only after its change is durable.
+ *   <li>Listeners and sinks never run under the replica's lock, and only after their change is durable.
  *   <li>The calls of a queue are made one at a time, in the order of the changes.
  *   <li>Queues are bounded. If listeners do not keep up, the {@code Backlog} merges the changes of each object. A sink misses items
  *       instead, which peers get by anti-entropy.

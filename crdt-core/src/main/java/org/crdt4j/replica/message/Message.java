@@ -217,7 +217,7 @@ public sealed interface Message {
             this(answer, total, since, header, CausalContext.empty(), false);
         }
 
-        /** Whether the first release can read it. */
+        /** Whether 0.1.0 can read it. */
         boolean isPlain() {
             return beyond.isEmpty() && !isRepeatable;
         }

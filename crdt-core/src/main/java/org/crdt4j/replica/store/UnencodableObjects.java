@@ -39,7 +39,7 @@ public final class UnencodableObjects {
         }
     }
 
-    /** Returns the exception for an object that is too large for a peer of the first release. */
+    /** Returns the exception for an object that is too large for a peer of 0.1.0. */
     public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
         return new LimitExceededException(
                 "'" + entry.name() + "', " + Article.with(entry.type().name())

@@ -3,7 +3,7 @@
  * The protocol as a state machine: it takes a message, changes the objects, and returns the replies. It has no I/O and no thread.
  * docs/sync-protocol.md explains why nothing is lost.
  *
- * <p>{@code Synchronizer} gives each message to the receiver for its kind:
+ * <p>{@code Synchronizer} gives each message, except one of capabilities, to the receiver for its kind:
  *
  * <ul>
  *   <li>{@code PushReceiver} applies single events, and holds those that come early.
