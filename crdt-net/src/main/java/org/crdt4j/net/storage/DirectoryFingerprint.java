@@ -141,6 +141,24 @@ final class DirectoryFingerprint {
         return Math.abs(changed - Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS)) > TOLERANCE_NANOS;
     }
 
+    /** Returns whether the last write to a file was after the machine started, and its times were not set since. */
+    static boolean isWrittenSinceBoot(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).to(TimeUnit.SECONDS) > bootSecond() && !isTouched(file);
+    }
+
+    /* only Linux tells it */
+    private static long bootSecond() {
+        try {
+            return Files.readAllLines(Path.of("/proc/stat")).stream()
+                    .filter(line -> line.matches("btime [1-9][0-9]{0,17}"))
+                    .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+        } catch (IOException | SecurityException hidden) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     /** Rounds the modification time of a finished file so that every file system can store it, and forces it. */
     static void roundModificationTime(Path file) throws IOException {
         long now = Files.getLastModifiedTime(file).to(TimeUnit.SECONDS);

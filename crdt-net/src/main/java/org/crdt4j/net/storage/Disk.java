@@ -62,6 +62,11 @@ interface Disk {
         return DirectoryFingerprint.BOOT;
     }
 
+    /** Returns whether a file was last written after the machine started; false where that cannot be known. */
+    default boolean isWrittenSinceBoot(Path file) throws IOException {
+        return fingerprint(file) != DirectoryFingerprint.UNKNOWN && DirectoryFingerprint.isWrittenSinceBoot(file);
+    }
+
     /** Returns the {@link MachineFingerprint}. */
     default long machine() {
         return MachineFingerprint.LOCAL;

@@ -162,8 +162,12 @@ public final class DurableStorage implements Storage {
         boolean isCopied = scan.isCopied() || state.isReplaced();
         this.report = new StorageReport(closedCleanly, scan.records(), isCopied, scan.damagedTail());
         this.mayBeEarlier = state.mayBeEarlier(disk, file);
-        this.mayHaveForgotten = scan.damagedTail().isPresent()
-                || (!closedCleanly && state.kind() != StateFile.Kind.OPEN_FOR_POWER_LOSS);
+        /* 0.1.0 does not record its durability. But a process that was killed since the machine started has lost nothing. Had
+         * the disk come from another machine that failed, records could only be missing if the durability was changed too. */
+        boolean isComplete = state.isUnrecorded(generation, scan)
+                ? durability == Durability.POWER_LOSS && disk.isWrittenSinceBoot(file)
+                : state.kind() == StateFile.Kind.OPEN_FOR_POWER_LOSS;
+        this.mayHaveForgotten = scan.damagedTail().isPresent() || !(closedCleanly || isComplete);
         this.journal = JournalFile.resume(disk, file, scan);
     }
 

@@ -114,9 +114,18 @@ record StateFile(Kind kind, long generation, long end, long boot, long machine, 
         if (scan.damagedTail().isPresent()) {
             return false;
         }
-        return kind == Kind.ABSENT
+        return isUnrecorded(journal, scan)
                 ? scan.isSealed()
                 : kind == Kind.CLOSED && generation == journal && end == scan.end();
+    }
+
+    /**
+     * Returns whether 0.1.0 was the last to write the journal. It knows nothing of this file, so after a rollback the journal
+     * has grown beyond the recorded end.
+     */
+    boolean isUnrecorded(long journal, JournalScan scan) {
+        boolean hasGrown = journal > generation || (journal == generation && scan.end() > end);
+        return kind == Kind.ABSENT || (kind == Kind.CLOSED && hasGrown);
     }
 
     /** Replaces the file atomically and durably. */
