@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.error;
 
-/** Thrown if two replicas use the same identity, or if a replica has lost events that it had already sent. */
+/**
+ * Thrown if two replicas use the same identity, or if a replica has lost events that it had already sent, as with a restored backup. The
+ * message says what to do.
+ */
 public final class DuplicateReplicaException extends CrdtException {
 
     private static final long serialVersionUID = 1L;

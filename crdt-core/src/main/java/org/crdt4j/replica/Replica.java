@@ -29,8 +29,8 @@ import org.crdt4j.replica.exchange.Reception;
 import org.crdt4j.replica.exchange.RefusedByPeers;
 import org.crdt4j.replica.exchange.RefusedHere;
 import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.identity.ForkGuard;
 import org.crdt4j.replica.identity.RetirementCoordinator;
-import org.crdt4j.replica.identity.ReuseCheck;
 import org.crdt4j.replica.identity.UnconfirmedEvents;
 import org.crdt4j.replica.inspect.Explanations;
 import org.crdt4j.replica.inspect.Invariants;
@@ -119,9 +119,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
         ReplicaSettings settings = builder.settings();
         state = new ReplicaState(id, settings);
-        unconfirmed = new UnconfirmedEvents(state);
         Assemblies assemblies = new Assemblies(settings.batchLimits(), settings.secret());
         journal = new Journal(builder.storage, state, assemblies);
+        unconfirmed = new UnconfirmedEvents(state, journal);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
         waiters = new Waiters(state.beyond(), replicaLock);
@@ -137,7 +137,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         ClockCorrection clock = new ClockCorrection(name, state, updates, lookup);
-        Retention retention = new Retention(state, time, builder.retention, unconfirmed::dropped);
+        Retention retention = new Retention(state, time, builder.retention);
         RightsRequests rights =
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
@@ -158,7 +158,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 introductions,
                 assemblies,
                 unreadable,
-                new ReuseCheck(state, unconfirmed, replies),
+                new ForkGuard(state, unconfirmed, retirement, replies),
                 reconciliation);
         decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
         refusedHere = new RefusedHere(state, replies);
@@ -174,8 +174,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 waiters,
                 upkeep,
                 refusedHere,
-                refusedByPeers,
-                retirement::leaveIdentity);
+                refusedByPeers);
 
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);

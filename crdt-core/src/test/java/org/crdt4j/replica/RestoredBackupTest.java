@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,10 +20,13 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.message.BatchLimits;
+import org.crdt4j.replica.store.Openings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -326,24 +330,199 @@ class RestoredBackupTest {
     }
 
     @Test
-    void audit_findsOtherValuesUnderTheSameEventsBetweenAnyTwoReplicas() {
+    void lostRemoval_isKeptBesideNewAdditions() {
         Shop shop = new Shop();
-        Replica asia = open(ReplicaId.of(3), new InMemoryStorage());
-        IntStream.range(0, 40).forEach(order -> shop.eu.set("orders").add("lost" + order));
+        shop.eu.set("orders").remove("early0");
         Replica restored = shop.restoreAfter(0);
-        IntStream.range(0, 40).forEach(order -> restored.set("orders").add("new" + order));
-        Talk.among(restored, asia);
-        Talk.among(asia, shop.us);
-        assertEquals(0, asia.stats().divergences() + shop.us.stats().divergences(), "digests are equal");
-        List<Divergence> alarms = new ArrayList<>();
-        asia.onDivergence(alarms::add);
-        Talk.deliver(asia, shop.us, asia.audit().orElseThrow());
-        Talk.among(asia, shop.us, restored);
-        assertEquals("orders", alarms.get(0).differences().get(0).name());
-        for (Replica replica : List.of(asia, shop.us, restored)) {
-            assertEquals(90, replica.set("orders").size());
-            assertEquals(10, replica.counter("sold").value());
+        restored.set("orders").addAll(List.of("new0", "new1"));
+        shop.us.counter("visits").increment();
+        Talk.among(restored, shop.us);
+        assertEquals(11, restored.set("orders").size());
+        assertEquals(restored.set("orders").snapshot(), shop.us.set("orders").snapshot());
+    }
+
+    private static void count(Replica replica, int sales) {
+        IntStream.range(0, sales).forEach(sale -> replica.counter("sold").increment());
+    }
+
+    /** The histories have the same increments of one counter, so no content tells them apart. */
+    private final class Twins {
+        final Shop shop = new Shop();
+        final Replica us = shop.us;
+        final Replica restored;
+
+        Twins() {
+            count(shop.eu, 5);
+            restored = shop.restoreAfter(0);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 9})
+    void pushesOfTheRestoredReplica_areRefusedUntilItHasMovedThem(int sales) {
+        Twins twins = new Twins();
+        for (byte[] push : Talk.pushes(twins.restored, replica -> count(replica, sales))) {
+            assertThrows(DuplicateReplicaException.class, () -> twins.us.receive(push));
+        }
+        assertEquals(15, twins.us.counter("sold").value());
+        Talk.among(twins.us, twins.restored);
+        assertSales(15 + sales, twins.restored, twins.us);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 9})
+    void deltas_areRefusedByThePeerAndRepairTheRestoredReplica(int sales) {
+        Twins twins = new Twins();
+        count(twins.restored, sales);
+        List<byte[]> deltas = twins.restored.deltasSince(twins.us.version());
+        deltas.forEach(message -> assertThrows(DuplicateReplicaException.class, () -> twins.us.receive(message)));
+        Talk.exchange(twins.us, twins.restored);
+        Talk.exchange(twins.us, twins.restored);
+        assertEquals(15 + sales, twins.us.counter("sold").value());
+        assertEquals(15 + sales, twins.restored.counter("sold").value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 9})
+    void files_areRefusedByThePeerAndRepairTheRestoredReplica(int sales, @TempDir Path directory) {
+        Twins twins = new Twins();
+        count(twins.restored, sales);
+        Path file = directory.resolve("export");
+        twins.restored.exportTo(file);
+        assertThrows(DuplicateReplicaException.class, () -> twins.us.importFrom(file));
+        twins.us.exportTo(file);
+        twins.restored.importFrom(file);
+        assertEquals(15 + sales, twins.restored.counter("sold").value());
+        assertSales(15 + sales, twins.restored, twins.us);
+    }
+
+    private void run(Storage storage, int sales) {
+        try (Replica replica = open(EU, storage)) {
+            count(replica, sales);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 0", "9, 2", "3, 2", "1, 2"})
+    void restartsAroundTheRestore_moveOnlyWhatWasWrittenAfterIt(int lost, int last) {
+        Storage disk = new InMemoryStorage();
+        run(disk, 10);
+        run(disk, 20);
+        Storage backup = copy(disk);
+        run(disk, lost);
+        Replica us = open(ReplicaId.of(2), new InMemoryStorage());
+        Talk.among(open(EU, disk), us);
+        run(backup, 3);
+        Replica restored = open(EU, backup);
+        count(restored, last);
+        assertSales(30 + lost + 3 + last, restored, us);
+    }
+
+    @Test
+    void twoReplicasThatAreRestoredAtOnce_bothMoveTheirWrites() {
+        ReplicaId usId = ReplicaId.of(2);
+        Shop shop = new Shop();
+        Storage ofUs = new InMemoryStorage();
+        open(usId, ofUs).close();
+        Storage ofEu = copy(shop.backup);
+        List<Replica> sides = List.of(open(EU, copy(ofEu)), open(usId, copy(ofUs)));
+        Replica eu = open(EU, ofEu);
+        Replica us = open(usId, ofUs);
+        sides.forEach(lost -> count(lost, 3));
+        sides.get(1).deltasSince(VersionVector.empty()).forEach(eu::receive);
+        sides.get(0).deltasSince(VersionVector.empty()).forEach(us::receive);
+        count(eu, 3);
+        count(us, 3);
+        assertThrows(DuplicateReplicaException.class, () -> Talk.among(eu, us));
+        assertSales(22, eu, us);
+    }
+
+    @Test
+    void backupThatIsOpenedTwiceUnderOneLaterIncarnation_isRepaired() {
+        Shop shop = new Shop();
+        Replica first = open(EU.nextIncarnation(), copy(shop.backup));
+        count(first, 4);
+        Talk.among(first, shop.us);
+        Replica second = open(EU.nextIncarnation(), shop.backup);
+        count(second, 4);
+        assertSales(18, second, shop.us);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 9})
+    void writesThatAnUnawarePeerHasTaken_areKeptApartFromTheLostOnesUntilOneSideStartsEmpty(int sales) {
+        Twins twins = new Twins();
+        Storage ofAsia = new InMemoryStorage();
+        try (Replica unaware = open(ReplicaId.of(3), ofAsia)) {
+            count(twins.restored, sales);
+            Talk.among(twins.restored, unaware);
+            unaware.checkpoint();
+        }
+        Replica asia = open(ReplicaId.of(3), ofAsia);
+        for (Replica other : List.of(asia, twins.restored)) {
+            String reason = assertThrows(DuplicateReplicaException.class, () -> {
+                        Talk.among(other, twins.us);
+                        Talk.deliver(other, twins.us, other.audit().orElseThrow());
+                    })
+                    .getMessage();
+            assertTrue(reason.contains("empty storage"), reason);
+            assertEquals(10 + sales, other.counter("sold").value());
+        }
+        assertEquals(15, twins.us.counter("sold").value());
+        Replica empty = open(ReplicaId.of(4), new InMemoryStorage());
+        count(empty, sales);
+        assertSales(15 + sales, empty, twins.us);
+    }
+
+    @Test
+    void piecesOfALargeObject_areRefusedWithTheirAnswer() {
+        Storage disk = new InMemoryStorage();
+        run(disk, 0);
+        List<Replica> sides = new ArrayList<>();
+        for (int size : new int[] {20, 40}) {
+            Replica side = Replica.builder("peer")
+                    .batchLimits(BatchLimits.STANDARD.withParts(64, 4))
+                    .open();
+            Replica writer = open(EU, copy(disk));
+            IntStream.range(0, size).forEach(element -> writer.set("large").add(size + "/" + element));
+            Talk.among(writer, side);
+            sides.add(side);
+        }
+        sides.get(1)
+                .messagesSince(VersionVector.empty())
+                .forEachRemaining(message -> assertThrows(
+                        DuplicateReplicaException.class, () -> sides.get(0).receive(message)));
+        assertEquals(20, sides.get(0).set("large").size());
+    }
+
+    @Test
+    void ordinaryRestarts_takeNoEventNumberAndLeaveABoundedRecord() {
+        Storage disk = new InMemoryStorage();
+        int starts = Openings.MAX_KEPT + 10;
+        IntStream.range(0, starts).forEach(start -> run(disk, 1));
+        Replica eu = open(EU, disk);
+        Replica newcomer = Replica.builder("newcomer").open();
+        assertSales(starts, eu, newcomer);
+        assertEquals(VersionVector.of(EU, starts), newcomer.version());
+        assertEquals(Openings.MAX_KEPT, eu.state().openings().all().size());
+        assertEquals(eu.state().openings().all(), newcomer.state().openings().all());
+    }
+
+    @Test
+    void stampOfAPush_takesSixBytesAndOnlyWithAStorage() {
+        Storage disk = new InMemoryStorage();
+        List<Integer> lengths = new ArrayList<>();
+        for (Storage storage : List.of(Storage.none(), disk, disk)) {
+            try (Replica replica = open(EU, storage)) {
+                replica.set("first").add(lengths.size());
+                lengths.add(Talk.push(
+                                replica, same -> same.set("s" + lengths.size()).add(1))
+                        .length);
+            }
+        }
+        assertEquals(
+                List.of(0, 2, 6),
+                lengths.stream().map(length -> length - lengths.get(0)).toList());
     }
 
     @Test

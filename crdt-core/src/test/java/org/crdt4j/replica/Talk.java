@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Stamps;
 
 /** Carries messages between replicas by hand: nothing is lost unless a test wants it. */
 final class Talk {
@@ -81,8 +82,10 @@ final class Talk {
         return pushes.get(0);
     }
 
+    /** Decodes a message as the protocol sees it, without the row of its stamp. */
     static Message decode(byte[] message) {
-        return Codec.standard().decode(MessageFormat.INSTANCE, message);
+        Message decoded = Codec.standard().decode(MessageFormat.INSTANCE, message);
+        return Stamps.rowOf(decoded) == null ? decoded : Stamps.without(decoded);
     }
 
     static byte[] encode(Message message) {

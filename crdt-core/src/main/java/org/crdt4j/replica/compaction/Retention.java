@@ -3,10 +3,7 @@ package org.crdt4j.replica.compaction;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.function.Consumer;
 import org.crdt4j.replica.store.Metric;
-import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 
@@ -16,20 +13,16 @@ public final class Retention implements Upkeep {
     private final ReplicaState state;
     private final InstantSource time;
     private final long millis;
-    private final Consumer<ObjectEntry<?, ?, ?>> onDrop;
 
-    public Retention(
-            ReplicaState state, InstantSource time, Duration retention, Consumer<ObjectEntry<?, ?, ?>> onDrop) {
+    public Retention(ReplicaState state, InstantSource time, Duration retention) {
         this.state = state;
         this.time = time;
         this.millis = retention.toMillis();
-        this.onDrop = onDrop;
     }
 
     @Override
     public void beforeDigest() {
-        List<ObjectEntry<?, ?, ?>> dropped = state.collect(time.millis(), millis);
-        dropped.forEach(onDrop);
-        state.counters().add(Metric.COLLECTED, dropped.size());
+        state.counters()
+                .add(Metric.COLLECTED, state.collect(time.millis(), millis).size());
     }
 }

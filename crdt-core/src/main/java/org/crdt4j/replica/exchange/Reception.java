@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
-import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.compat.RefusalNotice;
 import org.crdt4j.replica.journal.Journal;
@@ -34,9 +33,6 @@ public final class Reception {
     private final RefusedHere refusedHere;
     private final RefusedByPeers refusedByPeers;
 
-    /* takes a new identity, or throws its argument */
-    private final Consumer<DuplicateReplicaException> leaveIdentity;
-
     public Reception(
             Visibility visibility,
             ReplicaCounters counters,
@@ -48,8 +44,7 @@ public final class Reception {
             Waiters waiters,
             Upkeep upkeep,
             RefusedHere refusedHere,
-            RefusedByPeers refusedByPeers,
-            Consumer<DuplicateReplicaException> leaveIdentity) {
+            RefusedByPeers refusedByPeers) {
         this.visibility = visibility;
         this.counters = counters;
         this.synchronizer = synchronizer;
@@ -61,7 +56,6 @@ public final class Reception {
         this.upkeep = upkeep;
         this.refusedHere = refusedHere;
         this.refusedByPeers = refusedByPeers;
-        this.leaveIdentity = leaveIdentity;
     }
 
     /** Receives one message, and counts it if it is refused. */
@@ -119,7 +113,7 @@ public final class Reception {
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));
         try {
-            return withNotices(message, applyUnderAnyIdentity(message, store));
+            return withNotices(message, synchronizer.receive(message, store));
         } catch (CrdtException refusal) {
             refusedHere.add(message, refusal);
             throw refusal;
@@ -137,14 +131,5 @@ public final class Reception {
             telling = Reactions.replyingFirst(notice, telling);
         }
         return telling;
-    }
-
-    private Reaction applyUnderAnyIdentity(Message message, Consumer<Message> store) {
-        try {
-            return synchronizer.receive(message, store);
-        } catch (DuplicateReplicaException duplicate) { // nothing was changed
-            leaveIdentity.accept(duplicate);
-            return synchronizer.receive(message, store);
-        }
     }
 }

@@ -12,6 +12,7 @@ import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.message.Opening;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Retirements;
@@ -33,6 +34,10 @@ public final class RetirementCoordinator implements Upkeep {
     /* Each new identity costs a snapshot, and a malicious peer can fake a duplicate in every message. */
     private static final long PAUSE_MILLIS = 60_000;
 
+    /* A storage is new only once, so its first opening needs no random tag. The others have 34 random bits, which take five bytes in a push. */
+    private static final long TAG_OF_NEW_STORAGE = 1;
+    private static final long LEAST_TAG = 1L << 34;
+
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
     private final ReplicaState state;
@@ -45,6 +50,7 @@ public final class RetirementCoordinator implements Upkeep {
     private long pausedUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
     private boolean hasWarned;
+    private boolean hasRefused;
 
     /* The previous identity of this storage after an unclean end, until it is retired. That waits for the first message of a peer:
      * another replica may have this identity, which must be detected before the first event. */
@@ -77,33 +83,62 @@ public final class RetirementCoordinator implements Upkeep {
     public void opened(@Nullable ReplicaId before, boolean isGone) {
         state.visibility().publish(); // the content of the snapshot is complete
         lastEventAtFirst = state.identity().lastEvent();
+        boolean isNew = state.id().equals(before) && state.identity().openings() == 0;
+        if (!isNew) {
+            drawTag(lastEventAtFirst + 1);
+        } else if (!journal.keepsNothing()) {
+            state.openings().begin(TAG_OF_NEW_STORAGE, 1);
+        }
+        ReplicaId opened = state.id();
         renewIfRetired();
         predecessor = isGone && !state.id().equals(before) ? before : null;
-        if (state.id().equals(before) && state.identity().openings() > 0) {
+        if (!isNew && before != null && before.id() == opened.id() && opened.equals(state.id())) {
             unconfirmed.begin(updates::hasSinks);
         }
     }
 
+    /* The first event is mixed in, since a simulation may give each opening the same generator. */
+    private void drawTag(long first) {
+        if (!journal.keepsNothing()) {
+            long mixed = identities.get().id() + first * 0x9E37_79B9_7F4A_7C15L;
+            state.openings().begin(LEAST_TAG | (mixed & (LEAST_TAG - 1)), first);
+        }
+    }
+
     /**
-     * Takes a new identity because peers know other events of this one. Unconfirmed events move to the new identity.
+     * Takes a new identity because peers know more events of this one than it has made. Unconfirmed events move to the new identity.
      *
      * @throws DuplicateReplicaException the argument, if the replica has made other events since it was opened: it cannot tell which of them
      * peers have
      */
-    public void leaveIdentity(DuplicateReplicaException duplicate) {
-        if (unconfirmed.exist()) {
-            moveEvents();
+    void leaveIdentity(DuplicateReplicaException duplicate) {
+        long first = unconfirmed.firstOfThisOpening();
+        if (unconfirmed.existBefore(first)) {
+            throw unconfirmed.undecided();
+        } else if (unconfirmed.beginAt(first)) {
+            moveEvents(first, List.of());
         } else if (state.identity().lastEvent() == lastEventAtFirst && time.millis() >= pausedUntil) {
             pausedUntil = time.millis() + PAUSE_MILLIS;
             become(farIncarnation());
         } else {
+            if (!hasRefused) {
+                hasRefused = true;
+                LOGGER.log(Level.ERROR, "replica {0} refuses a peer: {1}", state.id(), duplicate.getMessage());
+            }
             throw duplicate;
         }
     }
 
-    private void moveEvents() {
+    /**
+     * Moves the unconfirmed events from a number on to a new identity.
+     *
+     * @param others what is known of the other history. It is recorded at once, so that the moved events cannot come back under their old numbers
+     */
+    void moveEvents(long first, List<Opening> others) {
         ReplicaId before = state.id();
-        unconfirmed.moveTo(farIncarnation());
+        unconfirmed.moveTo(first, farIncarnation());
+        drawTag(1);
+        state.openings().addAll(others);
         journal.replaceAll();
         state.counters().add(Metric.DIVERGENCES);
         state.counters().add(Metric.IDENTITIES);
@@ -220,6 +255,7 @@ public final class RetirementCoordinator implements Upkeep {
             throw refusal;
         }
         lastEventAtFirst = 0;
+        drawTag(1);
         state.counters().add(Metric.IDENTITIES);
         LOGGER.log(
                 Level.WARNING,

@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.MutableCausalContext;
@@ -17,25 +22,39 @@ import org.crdt4j.counter.PnCounter;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.DuplicateReplicaException;
+import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Stamps;
 import org.crdt4j.replica.store.DotLimit;
 import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.Openings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.Retirements;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that a replica makes after its storage was opened and before a peer has sent its version. If the storage is a restored
- * backup, peers know other events under these numbers. The events are then moved to a new identity, so that both histories are kept.
- * Guarded by the replica's lock.
+ * The events that a replica has made since its storage was opened, and that no peer is known to have. If the storage is a restored backup, peers
+ * know other events under these numbers. The events are then moved to a new identity, so that both histories are kept. Guarded by the replica's
+ * lock.
+ *
+ * <p>They include those of earlier openings, as long as the storage has their records.
  */
 public final class UnconfirmedEvents {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
     /* these bound the memory of a replica that has no peers */
     private static final int MAX_OBJECTS = 100_000;
     private static final int MAX_DOTS = 500_000;
+
+    /* The kinds of note in the storage. A note is a message without rows, which older versions ignore; its version has the last event concerned. */
+    private static final int CONFIRMED = 0;
+    private static final int SENT = 1;
 
     /**
      * An object before its first change.
@@ -50,50 +69,89 @@ public final class UnconfirmedEvents {
             @Nullable Object content) {}
 
     private final ReplicaState state;
-    private final Map<String, Before> changed = new LinkedHashMap<>();
+    private final Journal journal;
 
-    /* the first event after the opening; null once the numbers are confirmed */
-    private @Nullable Dot first;
+    /* by the first event of each opening, the objects that it has changed */
+    private final NavigableMap<Long, Map<String, Before>> changed = new TreeMap<>();
 
+    private BooleanSupplier isPushing = () -> false;
+    private long firstOfThisOpening;
+
+    /* an opening whose first event is above this has sent nothing that a peer's version could cover */
+    private long sentUpTo;
+
+    private boolean isReplaying;
+    private int objects;
     private int dots;
-    private boolean isFirstSent;
 
     /* why the events could not be moved, although their numbers are known to be reused */
     private @Nullable String obstacle;
 
-    public UnconfirmedEvents(ReplicaState state) {
+    public UnconfirmedEvents(ReplicaState state, Journal journal) {
         this.state = state;
+        this.journal = journal;
+    }
+
+    /** Replays a stored message, and finds the unconfirmed events of earlier openings in it. */
+    void restore(Message message, Consumer<Message> protocol) {
+        if (message instanceof Message.Rows note
+                && note.rows().isEmpty()
+                && note.answer().equals(Message.AnswerId.NONE)) {
+            long event = note.header().get(state.id());
+            sentUpTo = Math.max(sentUpTo, event);
+            drop(note.index() == CONFIRMED ? event : 0);
+            return;
+        }
+        if (message instanceof Message.AnyPush push && push.origin().equals(state.id())) {
+            if (Stamps.tagOf(push) == Stamps.UNKNOWN) {
+                end(); // an older version has run since, and has noted nothing
+            } else if (Stamps.isFirst(push) && state.identity().openings() > 0) {
+                open(push.first());
+            }
+            isReplaying = true;
+        }
+        try {
+            protocol.accept(message);
+        } finally {
+            isReplaying = false;
+        }
     }
 
     /**
      * Starts after the content of a storage was restored.
      *
-     * @param isPushing whether an event that is made now is pushed
+     * @param hasSinks whether an event that is made now is pushed
      */
-    public void begin(BooleanSupplier isPushing) {
-        Dot next = new Dot(state.id(), state.identity().lastEvent() + 1);
-        first = next;
-        state.visibility().watch(entry -> {
-            isFirstSent |= isPushing.getAsBoolean() && !state.received().covers(next);
-            remember(entry);
-        });
+    void begin(BooleanSupplier hasSinks) {
+        isPushing = hasSinks;
+        firstOfThisOpening = state.identity().lastEvent() + 1;
+        sentUpTo = Math.min(sentUpTo, firstOfThisOpening - 1);
+        open(firstOfThisOpening);
     }
 
-    private void remember(ObjectEntry<?, ?, ?> entry) {
-        Before known = changed.get(entry.name());
-        if (obstacle != null || (known != null && known.entry == entry)) {
-            return;
+    private void open(long first) {
+        changed.put(first, new HashMap<>());
+        if (changed.size() > Openings.MAX_KEPT) {
+            drop(changed.firstKey());
         }
-        changed.put(entry.name(), new Before(entry, entry.clock().contiguous(state.id()), earlierContent(entry)));
-        if (changed.size() > MAX_OBJECTS) {
-            end();
-        }
+        state.visibility().watch(this::beforeChange);
     }
 
-    /** Records that an empty object was dropped. Its events are then in the floor, where they cannot be moved. */
-    public void dropped(ObjectEntry<?, ?, ?> entry) {
-        if (first != null && obstacle == null && entry.clock().contiguous(state.id()) >= first.counter()) {
-            end();
+    private void beforeChange(ObjectEntry<?, ?, ?> entry) {
+        long applied = state.received().contiguous(state.id());
+        boolean isLocal = state.identity().isUpdating() || state.identity().lastEvent() > applied;
+        Map<String, Before> ofOpening = changed.lastEntry().getValue();
+        Before known = ofOpening.get(entry.name());
+        if (isLocal && applied < firstOfThisOpening && ofOpening.isEmpty() && isSent(firstOfThisOpening)) {
+            note(SENT, firstOfThisOpening);
+        } else if (isLocal && applied < firstOfThisOpening && isPushing.getAsBoolean()) {
+            noteSent(true);
+        }
+        if ((isLocal || isReplaying) && (known == null || known.entry != entry)) {
+            ofOpening.put(entry.name(), new Before(entry, entry.clock().contiguous(state.id()), earlierContent(entry)));
+            if (++objects > MAX_OBJECTS) {
+                end();
+            }
         }
     }
 
@@ -113,78 +171,158 @@ public final class UnconfirmedEvents {
         return entry.content();
     }
 
-    /** Ends it: the numbers are confirmed, or the events can no longer be moved. */
-    public void end() {
-        first = null;
-        changed.clear();
-        state.visibility().watch(null);
+    private void note(int kind, long event) {
+        Message note = new Message.Rows(Message.AnswerId.NONE, kind, VersionVector.of(state.id(), event), List.of());
+        journal.append(() -> state.codec().encode(MessageFormat.INSTANCE, note));
     }
 
-    /** Whether no peer has confirmed the numbers yet. */
-    public boolean isOpen() {
-        return first != null;
+    /* forgets the openings that begin at or before an event */
+    private void drop(long event) {
+        changed.headMap(event, true).clear();
+        if (changed.isEmpty()) {
+            objects = 0;
+            dots = 0;
+            state.visibility().watch(null);
+        }
     }
 
-    /** Returns the first number after the opening, while it {@link #isOpen}. */
-    public long first() {
-        return Objects.requireNonNull(first).counter();
+    /** Ends it, because the identity changes or the events can no longer be moved. */
+    void end() {
+        drop(Long.MAX_VALUE);
     }
 
-    /** Records that the events may have been sent in an answer. */
-    public void noteAnswer() {
-        isFirstSent = true;
-    }
-
-    /** Whether there are events, and the first one was never sent, so that no version of a peer should cover any. */
-    public boolean areUnsent() {
-        return exist() && !isFirstSent;
+    /** Records that a peer has the events up to a number, or is about to get them. They must then stay where they are. */
+    void confirm(long event) {
+        if (existBefore(event + 1)) {
+            note(CONFIRMED, event);
+        }
+        drop(event);
     }
 
     /**
-     * Refuses a peer that knows these numbers, once moving the events has failed. Otherwise the histories would mix as soon as this one is longer.
+     * Records the version of a peer that has none of the events.
      *
-     * @param known the last event of this replica in the peer's version
+     * @param known its entry for this replica
+     * @param isPull whether the peer requests what it lacks
      */
-    public void checkSeparate(long known) {
-        if (obstacle != null && known >= first()) {
+    void noteUnaware(long known, boolean isPull) {
+        long last = state.identity().lastEvent();
+        if ((isPull && existBefore(last + 1)) || (isPushing.getAsBoolean() && known == changed.firstKey() - 1)) {
+            confirm(last + 1);
+        }
+    }
+
+    /** Records that the events may be sent in an answer, which is made on demand and so may include later ones. */
+    public void noteAnswer() {
+        noteSent(existBefore(Long.MAX_VALUE));
+    }
+
+    private void noteSent(boolean isWorthStoring) {
+        if (isOpen() && !isSent(firstOfThisOpening)) {
+            sentUpTo = firstOfThisOpening;
+            if (isWorthStoring) {
+                note(SENT, sentUpTo);
+            }
+        }
+    }
+
+    /** Whether the next event would be unconfirmed. */
+    boolean isOpen() {
+        return !changed.isEmpty();
+    }
+
+    long firstOfThisOpening() {
+        return firstOfThisOpening;
+    }
+
+    /** Whether there is an unconfirmed event below a number. */
+    boolean existBefore(long event) {
+        return isOpen()
+                && changed.firstKey() < event
+                && changed.firstKey() <= state.identity().lastEvent();
+    }
+
+    /** Whether an event is unconfirmed and the first of its opening. */
+    boolean beginAt(long event) {
+        return event <= state.identity().lastEvent() && changed.containsKey(event);
+    }
+
+    /** Whether the first event of an opening may have been sent. */
+    boolean isSent(long first) {
+        return first <= sentUpTo;
+    }
+
+    /** Whether a push of a peer may refer to an event. If so, the event counts as confirmed: moving it would carry that reference along. */
+    boolean admitReferenceTo(long event) {
+        if (firstOfThisOpening == 0) { // the push is being replayed
+            drop(event);
+        } else if (isUnsentUpTo(event)) {
+            return false;
+        } else if (existBefore(event + 1)) {
+            confirm(event);
+        }
+        return true;
+    }
+
+    /* whether there are events up to a number that no version of a peer should cover, because the first of them was never sent */
+    private boolean isUnsentUpTo(long event) {
+        Long first = isOpen() ? changed.higherKey(sentUpTo) : null;
+        return first != null && first <= Math.min(event, state.identity().lastEvent());
+    }
+
+    /** Whether there are events that no version of a peer should cover. */
+    public boolean areUnsent() {
+        return isUnsentUpTo(Long.MAX_VALUE);
+    }
+
+    /** Refuses all peers once moving the events has failed. They would otherwise spread, and split the cluster. */
+    void checkNotStuck() {
+        if (obstacle != null) {
             throw new DuplicateReplicaException(obstacle);
         }
     }
 
-    /** Returns a version without the events. */
-    public VersionVector without(VersionVector version) {
-        return CausalContext.of(version).minus(numbers()).vector();
+    /** Returns the refusal of a message that proves a fork, but does not show in which opening it began. */
+    DuplicateReplicaException undecided() {
+        return new DuplicateReplicaException("the storage of replica " + state.id() + " is an earlier state: a peer"
+                + " knows other events under its numbers. It repairs this when it exchanges digests with that peer,"
+                + " or imports its export");
     }
 
-    /** Returns the numbers of the events, if they {@link #exist}. */
-    CausalContext numbers() {
-        return events(state.id(), first(), state.identity().lastEvent());
+    /** Returns the number of the first unconfirmed event, while it {@link #isOpen}. */
+    long first() {
+        return changed.firstKey();
     }
 
-    /** Whether there are events that can still be moved to another identity. */
-    public boolean exist() {
-        return first != null && state.identity().lastEvent() >= first.counter();
+    /** Returns a version without the events of this replica from a number on. */
+    VersionVector before(VersionVector version, long first) {
+        return CausalContext.of(version)
+                .minus(events(state.id(), first, state.identity().lastEvent()))
+                .vector();
     }
 
     /**
-     * Moves the events to another identity, under which the replica continues. Every object keeps its value. The old identity ends where
-     * the storage was opened, so that the peers' events under the same numbers count as new.
+     * Moves the events from the first one of an opening on to another identity, under which the replica continues. Every object keeps its value.
+     * The old identity ends before that event, so that the peers' events under the same numbers count as new.
      *
      * @throws DuplicateReplicaException if an object does not allow that; nothing is changed
      */
-    public void moveTo(ReplicaId next) {
-        Dot from = Objects.requireNonNull(first);
-        checkSeparate(from.counter());
-        ReplicaId old = from.replica();
+    void moveTo(long first, ReplicaId next) {
+        checkNotStuck();
+        ReplicaId old = state.id();
+        Renaming renaming = new Renaming(new Dot(old, first), next);
+        if (state.received().floor().get(old) >= first) {
+            throw stuck(first, "an object that was deleted and dropped");
+        }
         Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> renamed = new LinkedHashMap<>();
-        for (Before before : changed.values()) {
-            if (before.entry.clock().contiguous(old) >= from.counter()) {
-                renamed.put(before.entry, renamed(before.entry, before, new Renaming(from, next)));
+        for (ObjectEntry<?, ?, ?> entry : state.history().index().since(before(state.version(), first))) {
+            if (entry.clock().contiguous(old) >= first) {
+                renamed.put(entry, renamed(entry, earliest(entry, first), renaming));
             }
         }
         long last = state.identity().lastEvent();
         end();
-        state.received().forget(events(old, from.counter(), last));
+        state.received().forget(events(old, first, last));
         state.received().fill(next, last);
         renamed.forEach((before, after) -> {
             state.history().index().remove(old, before.clock().contiguous(old));
@@ -192,11 +330,30 @@ public final class UnconfirmedEvents {
         });
         state.history().recent().clear();
         for (AtomicEvents.Event event : List.copyOf(state.history().atomic().all())) {
-            if (event.origin().equals(old) && event.last() >= from.counter()) {
+            if (event.origin().equals(old) && event.last() >= first) {
                 state.history().atomic().rename(event, next);
             }
         }
+        state.openings().forget(old, first);
         state.become(next, last);
+    }
+
+    /* The record of an event may be missing: a snapshot or the pieces of a large update can have it. */
+    private Before earliest(ObjectEntry<?, ?, ?> entry, long first) {
+        return changed.tailMap(first).values().stream()
+                .map(ofOpening -> ofOpening.get(entry.name()))
+                .filter(before -> before != null && before.entry == entry && before.event < first)
+                .findFirst()
+                .orElseThrow(() -> stuck(first, "'" + entry.name() + "'"));
+    }
+
+    private DuplicateReplicaException stuck(long first, String object) {
+        obstacle = "the storage of replica " + state.id() + " is an earlier state: peers know other events from "
+                + first + " on. Its changes of " + object + " since it was restored cannot be moved to a new identity."
+                + " Read what it has written, start it with an empty storage, and write that again";
+        state.counters().add(Metric.DIVERGENCES);
+        LOGGER.log(Level.ERROR, "{0}", obstacle);
+        return new DuplicateReplicaException(obstacle);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> renamed(
@@ -215,11 +372,7 @@ public final class UnconfirmedEvents {
             renamed.raiseFloor(entry.floor());
             return renamed;
         } catch (Renaming.Unsupported | ArithmeticException failure) {
-            obstacle = "the storage of replica " + old + " is an earlier state: peers know other events from "
-                    + renaming.first().counter() + " on. Its changes of '" + entry.name() + "' since it was opened"
-                    + " cannot be moved to a new identity. Read what it has written, start it with an empty storage,"
-                    + " and write that again";
-            throw new DuplicateReplicaException(obstacle);
+            throw stuck(renaming.first().counter(), "'" + entry.name() + "'");
         }
     }
 

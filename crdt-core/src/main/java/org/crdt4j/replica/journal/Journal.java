@@ -5,10 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.SnapshotWriter;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.replica.large.Assemblies;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.Opening;
+import org.crdt4j.replica.message.Stamps;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Journal implements Upkeep {
 
     private static final long MIN_RECORD_BYTES = 1 << 20;
+
+    /* few, so that a record stays below any limit on messages */
+    private static final int OPENINGS_PER_RECORD = 4;
 
     private final ReplicaState state;
     private final Assemblies assemblies;
@@ -151,7 +159,21 @@ public final class Journal implements Upkeep {
     private Checkpoint begin() {
         Checkpoint begun = new Checkpoint(state, assemblies);
         fieldOrders.records(state.codec()).forEach(begun::add);
+        List<Opening> openings = state.openings().all();
+        for (int from = 0; from < openings.size(); from += OPENINGS_PER_RECORD) {
+            begun.add(record(openings.subList(from, Math.min(openings.size(), from + OPENINGS_PER_RECORD))));
+        }
         return begun;
+    }
+
+    /** Stores the opening of an event whose own records have no stamp. */
+    public void append(Opening opening) {
+        append(() -> record(List.of(opening)));
+    }
+
+    private byte[] record(List<Opening> openings) {
+        Message.Rows alone = Message.Rows.alone(Stamps.row(openings, state.codec()), VersionVector.empty());
+        return state.codec().encode(MessageFormat.INSTANCE, alone);
     }
 
     /**

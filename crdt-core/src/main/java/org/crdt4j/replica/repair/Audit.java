@@ -52,7 +52,8 @@ final class Audit {
         VersionVector header = VersionMark.ofAudit(state.received().shortVersion());
         Message.Range range = new Message.Range(state.identity().nextAnswer(), low, high, header, 1);
         low = high;
-        return Optional.of(replies.encode(new Message.RangeDigest(range, VersionVector.empty(), hash.sum())));
+        return Optional.of(
+                replies.encode(new Message.RangeDigest(range, state.openings().tagsAt(header), hash.sum())));
     }
 
     /** Compares a range with that of a peer at the given version, and requests its objects if they differ. */

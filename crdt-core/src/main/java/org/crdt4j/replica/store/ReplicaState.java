@@ -30,6 +30,7 @@ public final class ReplicaState {
     private final Received received = new Received();
     private final InternalSet<Retirements.Retirement> retired;
     private final EventHistory history;
+    private final Openings openings;
     private final ReplicaCounters counters = new ReplicaCounters();
 
     private final EventsBeyond beyond;
@@ -38,6 +39,7 @@ public final class ReplicaState {
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
         identity = new LocalIdentity(id);
+        openings = new Openings(identity, received);
         objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()));
         retired = Retirements.in(objects);
         visibility = new Visibility(settings.rules());
@@ -71,6 +73,10 @@ public final class ReplicaState {
 
     public EventHistory history() {
         return history;
+    }
+
+    public Openings openings() {
+        return openings;
     }
 
     public ReplicaCounters counters() {

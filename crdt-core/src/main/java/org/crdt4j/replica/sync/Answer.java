@@ -7,8 +7,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.large.PieceStream;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.Opening;
+import org.crdt4j.replica.message.Stamps;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.KeptMessages;
@@ -28,6 +31,7 @@ abstract class Answer implements Iterator<byte[]> {
     private final Deque<Message> ready = new ArrayDeque<>();
     private Message.@Nullable AnswerId unfinished;
     private boolean finished;
+    private boolean hasSentRows;
 
     /* the pieces of a snapshot of a large object; they are sent before all other messages, and created without the lock */
     private @Nullable PieceStream apart;
@@ -90,8 +94,35 @@ abstract class Answer implements Iterator<byte[]> {
         synchronized (replies.lock) {
             replies.checkOpen.run();
             Message message = finished && ready.isEmpty() ? nothing() : outlineOrNext();
-            return message == null ? null : replies.encode(message);
+            return message == null ? null : encodeStamped(message);
         }
+    }
+
+    /** Returns the peer's complete version, as far as it is known. */
+    VersionVector since() {
+        return VersionVector.empty();
+    }
+
+    /* Each message with rows has a stamp, since any of them can arrive first. */
+    private byte[] encodeStamped(Message message) {
+        List<Opening> openings = Stamps.hasRoom(message) ? state.openings().since(since(), !hasSentRows) : List.of();
+        hasSentRows |= Stamps.hasRoom(message);
+        try {
+            return replies.encode(
+                    openings.isEmpty() ? message : Stamps.with(message, Stamps.row(openings, state.codec())));
+        } catch (LimitExceededException noRoom) { // the rows matter more
+            return replies.encode(message);
+        }
+    }
+
+    /** Whether a stamp is still to be sent. It must precede pieces and comparisons, which have no room for one. */
+    final boolean lacksStamp() {
+        return !hasSentRows && !state.openings().isEmpty();
+    }
+
+    /** Returns a message that is sent only for its stamp. */
+    final Message onlyStamp() {
+        return new Message.Rows(new Message.AnswerId(state.id(), 0), 0, state.version(), List.of());
     }
 
     /* a placeholder for a message that could not be created, if nothing else is left to send */

@@ -49,8 +49,17 @@ final class Changes extends Answer {
     }
 
     @Override
+    VersionVector since() {
+        return since;
+    }
+
+    @Override
     @Nullable
     Message make() {
+        if (lacksStamp() && (!large.isEmpty() || !left.hasNext())) {
+            return new Message.Rows(
+                    answer, next(List.of()), header, List.of()); // the answer is incomplete without its stamp
+        }
         if (!large.isEmpty()) {
             begin(large.remove());
             return null;

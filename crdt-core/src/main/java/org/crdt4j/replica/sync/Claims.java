@@ -57,7 +57,8 @@ final class Claims {
                     + ", which has made only " + identity.lastEvent()
                     + ": another process acts under this identity, or this replica lost its state. Stop one of"
                     + " them, and open this replica under a new incarnation:"
-                    + " Replica.builder(...).id(id.nextIncarnation())");
+                    + " Replica.builder(...).id(id.nextIncarnation()). If its storage was restored and it has"
+                    + " written since, read what it has written, start it with an empty storage, and write that again");
         }
     }
 }

@@ -1,21 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.message.Message;
-import org.jspecify.annotations.Nullable;
 
-/** Protects the protocol while peers may know other events under the numbers of this replica. Guarded by the replica's lock. */
+/** Keeps the protocol from mixing two histories that have different events under the same numbers. Guarded by the replica's lock. */
 public interface IdentityGuard {
 
     /**
-     * Looks at a message before it is handled. Returns null if it is to be handled as usual.
+     * Passes a message on to the protocol without its stamp, unless it has to be refused or to wait.
      *
-     * @throws org.crdt4j.error.DuplicateReplicaException if the peer has other events under this replica's numbers
+     * @param store receives what is to be stored
+     * @throws org.crdt4j.error.DuplicateReplicaException if the peer has other events under the same numbers, and that cannot be repaired
      */
-    @Nullable
-    Reaction intercept(Message message);
+    Reaction receive(
+            Message message, Consumer<Message> store, BiFunction<Message, Consumer<Message>, Reaction> protocol);
 
-    /** Whether a peer that refers to an event of this replica may mean another one with that number. */
-    boolean isAmbiguous(long event);
+    /** Passes a stored message on to the protocol without its stamp. */
+    void restore(Message message, Consumer<Message> protocol);
+
+    /** Whether a push that refers to an event of this replica may be applied. It waits if it must mean another event with that number. */
+    boolean admitsReferenceTo(long event);
 }

@@ -244,7 +244,8 @@ final class PushReceiver {
             return Reactions.NOTHING;
         }
         List<Part> ready = ready(decoded, origin);
-        if (!state.settings().rules().isApplicable(ready.size(), decoded.size())) {
+        if (!state.settings().rules().isApplicable(ready.size(), decoded.size())
+                || !state.openings().admits(push)) {
             state.counters().add(Metric.HOLES);
             return Reactions.early(false);
         }
@@ -256,12 +257,13 @@ final class PushReceiver {
 
     /* whether an event is known to be early without decoding its content */
     private boolean isEarly(Message.AnyPush push) {
-        return push.parts().stream()
-                .anyMatch(part -> state.settings()
-                        .rules()
-                        .isMissing(
-                                part.previous(),
-                                known(state.objects().get(part.row().name()), push.origin())));
+        return !state.openings().admits(push)
+                || push.parts().stream()
+                        .anyMatch(part -> state.settings()
+                                .rules()
+                                .isMissing(
+                                        part.previous(),
+                                        known(state.objects().get(part.row().name()), push.origin())));
     }
 
     /** Replays a stored event. */
@@ -338,6 +340,7 @@ final class PushReceiver {
             parts.get(index).join(push);
         }
         state.received().addInterval(push.origin(), push.first(), push.last());
+        state.openings().add(push);
         if (push instanceof Message.AtomicPush together) {
             state.history().atomic().add(together.event());
         }
@@ -352,7 +355,7 @@ final class PushReceiver {
         if (part.context.isOnlyOf(origin)) {
             return false;
         }
-        if (guard.isAmbiguous(part.context.max(state.id()))) {
+        if (!guard.admitsReferenceTo(part.context.max(state.id()))) {
             return true; // it may refer to other events with these numbers
         }
         for (ReplicaId seen : part.context.origins()) {

@@ -21,7 +21,7 @@ public final class Reactions {
     static final Reaction APPLIED_AFTER_GAP = new Reaction(true, Collections.emptyIterator(), true);
 
     /** The reaction to objects whose dependencies are missing. They are requested again after the next digest. */
-    static final Reaction WAITING = waiting(NOTHING, true);
+    public static final Reaction WAITING = waiting(NOTHING, true);
 
     private Reactions() {}
 

@@ -319,6 +319,9 @@ public final class Replies {
         @Override
         @Nullable
         Message make() {
+            if (range.isComparison() && lacksStamp()) {
+                return onlyStamp();
+            }
             RowBatch batch = new RowBatch(
                     state,
                     codecs(capabilities),
@@ -342,7 +345,9 @@ public final class Replies {
                     batch.list(entry);
                 }
                 if (batch.lacks(entry)) {
-                    if (entry.name().equals(low)) {
+                    if (entry.name().equals(low) && lacksStamp()) {
+                        return onlyStamp();
+                    } else if (entry.name().equals(low)) {
                         sendAlone(entry, batch.failed().get(entry));
                         return null;
                     }

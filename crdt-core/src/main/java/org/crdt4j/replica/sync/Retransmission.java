@@ -3,6 +3,7 @@ package org.crdt4j.replica.sync;
 
 import java.util.Iterator;
 import java.util.List;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ final class Retransmission extends Answer {
         this.sent = sent;
         this.indexes =
                 indexes.stream().filter(index -> index < sent.messages().size()).iterator();
+    }
+
+    @Override
+    VersionVector since() {
+        return sent.request().since();
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.crdt4j.replica.sync;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.replica.CatchUp;
@@ -36,6 +37,7 @@ public final class Synchronizer {
     private final AnswerReceiver answers;
     private final ScanReceiver scans;
     private final PieceReceiver pieces;
+    private final BiFunction<Message, Consumer<Message>, Reaction> protocol = this::handle;
 
     public Synchronizer(
             ReplicaState state,
@@ -63,11 +65,12 @@ public final class Synchronizer {
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
     public Reaction receive(Message message, Consumer<Message> store) {
-        Reaction reaction = guard.intercept(message);
-        if (reaction == null) {
-            reaction = react(message, store);
-            pushes.releaseEarly(store);
-        }
+        return guard.receive(message, store, protocol);
+    }
+
+    private Reaction handle(Message message, Consumer<Message> store) {
+        Reaction reaction = react(message, store);
+        pushes.releaseEarly(store);
         return reaction;
     }
 
@@ -133,6 +136,10 @@ public final class Synchronizer {
 
     /** Replays a stored message other than a mark. */
     public void restore(Message message) {
+        guard.restore(message, this::replay);
+    }
+
+    private void replay(Message message) {
         if (message instanceof Message.AnyPush event) {
             pushes.restore(event);
         } else if (message instanceof Message.Piece piece) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
 import org.crdt4j.crdt.Crdt;
@@ -174,8 +175,8 @@ public final class Updates {
 
     private void begin(ObjectEntry<?, ?, ?> entry) {
         replicaLock.setBusy(true);
-        state.visibility().close(entry);
         state.identity().setUpdating(true);
+        state.visibility().close(entry);
         listeners.changesAreLocal(true);
     }
 
@@ -270,6 +271,7 @@ public final class Updates {
         apply(step, delta);
         if (!journal.keepsNothing()) {
             large.store(step.entry, delta, step.clockBefore, journal::append);
+            journal.append(state.openings().own());
         }
         commit(step.first(), null, digest);
     }
@@ -323,7 +325,8 @@ public final class Updates {
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Announcement push(Step<T, D, C> step, D delta) {
         ObjectEntry<T, D, C> entry = step.entry;
         byte[] content = state.codec().plain().encode(entry.type().format(), delta);
-        Message.Row row = Message.Row.ofDelta(entry.name(), entry.type(), content);
+        Message.Row row =
+                state.openings().stamp(Message.Row.ofDelta(entry.name(), entry.type(), content), step.first());
         return new Announcement(
                 new Message.Push(state.id(), step.first(), step.last(), previous(step.clockBefore), row));
     }
@@ -347,6 +350,7 @@ public final class Updates {
      */
     private void commit(long first, @Nullable PushedEvent push, Supplier<byte[]> message) {
         state.counters().add(Metric.LOCAL_EVENTS);
+        state.openings().noteLocalEvent();
         if (push != null) {
             state.history().recent().add(push);
         }
@@ -448,8 +452,11 @@ public final class Updates {
     private Message.AnyPush message(List<Part<?, ?, ?>> parts, long eventBefore) {
         List<Message.Part> messages = parts.stream()
                 .map(part -> part.message(previous(part.entry.clock().contiguous(state.id())), state.codec()))
-                .toList();
-        Message.Part only = messages.get(0);
+                .collect(Collectors.toList());
+        Message.Part plain = messages.get(0);
+        Message.Part only = new Message.Part(
+                plain.previous(), plain.last(), state.openings().stamp(plain.row(), eventBefore + 1));
+        messages.set(0, only);
         return messages.size() == 1
                 ? new Message.Push(
                         state.id(), eventBefore + 1, state.identity().lastEvent(), only.previous(), only.row())

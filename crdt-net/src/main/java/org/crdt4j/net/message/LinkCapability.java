@@ -9,7 +9,10 @@ public enum LinkCapability {
     PACKED_PUSHES(1),
 
     /** Its replica has capabilities too. The parameter is the message that announces them. */
-    REPLICA(2);
+    REPLICA(2),
+
+    /** Reads packed pushes that have a tag, as those of a replica with a storage do. It has no parameter. */
+    PACKED_TAGS(3);
 
     /* never reused */
     final int code;

@@ -27,12 +27,16 @@ final class Packing {
     static final int NAME = 16;
     static final int TYPE = 32;
     static final int CUT = 64;
+    static final int TAG = 128;
 
     /** How the push of a replica begins: version 1, message 5, and the index 0 of its origin. */
     static final byte[] PREFIX = {1, 5, 0};
 
-    /** The empty version vector and the empty context of its row. */
-    static final byte[] NO_CLOCK = {0, 0};
+    /** An empty version vector or an empty context. */
+    static final byte[] EMPTY = {0};
+
+    /** How the clock of its row begins if it has a tag: one entry, that of the origin. The tag follows as a count. */
+    static final byte[] TAGGED = {1, 0};
 
     /** The tag of the empty string. Those of the strings of up to 127 bytes follow it. */
     static final int TEXT = 128;

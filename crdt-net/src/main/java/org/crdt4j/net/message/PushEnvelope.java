@@ -14,6 +14,9 @@ final class PushEnvelope {
     long further;
     long previous;
 
+    /* that of the opening of the origin's storage; 0 if there is none */
+    long tag;
+
     /* The indexes at which these begin; the delta ends with the bytes. */
     int name;
     int type;
@@ -41,10 +44,22 @@ final class PushEnvelope {
         name = text();
         type = text();
         clock = at;
-        expect(Packing.NO_CLOCK);
+        tag = readTag();
+        expect(Packing.EMPTY);
         long length = count();
         delta = at;
         return valid && length == message.length - delta && previous < first && further < Long.MAX_VALUE - first;
+    }
+
+    private long readTag() {
+        if (at < bytes.length && bytes[at] == 0) {
+            at++;
+            return 0;
+        }
+        expect(Packing.TAGGED);
+        long read = count();
+        valid &= read > 0;
+        return read;
     }
 
     private void expect(byte[] expected) {

@@ -9,7 +9,7 @@ import org.crdt4j.net.reason.RejectReason;
 
 /**
  * Restores the pushes of {@link LinkMessage.Pushes}, byte for byte. A frame has at most 16 KiB and 256 pushes, each of which grows by at most
- * 320 bytes; so it yields at most 96 KiB.
+ * 332 bytes; so it yields at most 99 KiB.
  */
 public final class PushUnpacker {
     private final byte[] in;
@@ -21,6 +21,7 @@ public final class PushUnpacker {
     private long first;
     private long further;
     private long previous;
+    private long tag;
     private int name;
     private int nameSize;
     private byte[] typeIn;
@@ -61,11 +62,9 @@ public final class PushUnpacker {
 
     private byte[] next() throws RefusedException {
         int flags = in[skip(1)];
-        if (flags < 0) {
-            throw FrameDecoder.malformed("a packed push has an unknown flag");
-        }
         readEvent(flags);
         readObject(flags);
+        tag = (flags & Packing.TAG) == 0 ? tag : count();
         long cut = (flags & Packing.CUT) == 0 ? -1 : count();
         long length = count();
         int delta = skip(length);
@@ -122,7 +121,8 @@ public final class PushUnpacker {
     private byte[] restore(int delta, int length, int cut) {
         int whole = cut < 0 ? length : length + Long.BYTES;
         int counts = Packing.size(incarnation) + Packing.size(first) + Packing.size(further) + Packing.size(previous);
-        int row = nameSize + typeSize + Packing.NO_CLOCK.length + Packing.size(whole) + whole;
+        int clock = tag == 0 ? Packing.EMPTY.length : Packing.TAGGED.length + Packing.size(tag);
+        int row = nameSize + typeSize + clock + Packing.EMPTY.length + Packing.size(whole) + whole;
         byte[] out = new byte[Packing.PREFIX.length + Long.BYTES + counts + row];
         int end = Packing.put(Packing.PREFIX, 0, Packing.PREFIX.length, out, 0);
         Packing.ID.set(out, end, origin);
@@ -132,7 +132,10 @@ public final class PushUnpacker {
         end = Packing.putCount(previous, out, end);
         end = Packing.put(in, name, nameSize, out, end);
         end = Packing.put(typeIn, type, typeSize, out, end);
-        end = Packing.putCount(whole, out, end + Packing.NO_CLOCK.length);
+        if (tag > 0) {
+            Packing.putCount(tag, out, Packing.put(Packing.TAGGED, 0, Packing.TAGGED.length, out, end));
+        }
+        end = Packing.putCount(whole, out, end + clock + Packing.EMPTY.length);
         if (cut < 0) {
             Packing.put(in, delta, length, out, end);
         } else {

@@ -44,8 +44,8 @@ final class FrameBuffer {
     }
 
     /** Adds a push for a peer that reads {@link LinkMessage.Pushes}. */
-    void pack(byte[] push) throws IOException {
-        if (!packer.add(push)) {
+    void pack(byte[] push, boolean readsTags) throws IOException {
+        if (!packer.add(push, readsTags)) {
             add(Data.Kind.PUSH, push);
         } else if (packer.isFull()) {
             endPushes();

@@ -114,6 +114,7 @@ final class LinkWriter {
         announced = true;
         Map<LinkCapability, byte[]> own = new EnumMap<>(LinkCapability.class);
         own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
+        own.put(LinkCapability.PACKED_TAGS, new byte[0]);
         driver.participant().capabilities().ifPresent(message -> own.put(LinkCapability.REPLICA, message));
         frames.add(OlderNodes.toPeer(new LinkMessage.Capabilities(own), Objects.requireNonNull(link.peer)));
     }
@@ -193,7 +194,7 @@ final class LinkWriter {
             pushes++;
         }
         if (kind == Data.Kind.PUSH && link.capabilities.contains(LinkCapability.PACKED_PUSHES)) {
-            frames.pack(body);
+            frames.pack(body, link.capabilities.contains(LinkCapability.PACKED_TAGS));
         } else {
             frames.add(kind, body);
         }

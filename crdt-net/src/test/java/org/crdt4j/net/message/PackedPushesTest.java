@@ -14,10 +14,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.reason.RejectReason;
+import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Storage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +69,26 @@ final class PackedPushesTest {
         plain.forEach(push -> pushes.add(HEX.parseHex(push)));
         assertEquals(packed, HEX.formatHex(packAll()));
         assertEquals(plain, unpacked(HEX.parseHex(packed)));
+    }
+
+    @Test
+    void tagOfAReopenedStorage_isSentOnceAFrameAndOnlyToAPeerThatReadsIt() throws RefusedException {
+        InMemoryStorage disk = new InMemoryStorage();
+        Replica.builder("replica").id(SENDER).storage(disk).open().close();
+        List<Integer> lengths = new ArrayList<>();
+        for (Storage storage : List.of(Storage.none(), disk)) {
+            Replica replica =
+                    Replica.builder("replica").id(SENDER).storage(storage).open();
+            replica.counter("sold").increment();
+            replica.onPush(pushes::add);
+            IntStream.range(0, 10).forEach(sale -> replica.counter("sold").increment());
+            assertEquals(storage != disk, new PushPacker(SENDER).add(pushes.get(0), false));
+            List<String> plain = pushes.stream().map(HEX::formatHex).toList();
+            byte[] packed = packAll();
+            assertEquals(plain, unpacked(packed));
+            lengths.add(packed.length);
+        }
+        assertEquals(lengths.get(0) + 5, lengths.get(1));
     }
 
     @Test
@@ -149,7 +172,7 @@ final class PackedPushesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "b081610000", // an unknown flag
+                "b081610000", // a tag, and then no length
                 "10816100", // no type
                 "200000", // no name
                 "3001610000", // a name that is no string
