@@ -220,7 +220,12 @@ public final class Rights implements Delta<Rights> {
         for (int rank = 0; rank < theirs.size(); rank++) {
             K key = theirs.keyAt(rank);
             Long number = theirs.valueAt(rank);
-            joined = orZero(mine.get(key)) < number ? joined.with(key, number) : joined;
+            int index = joined.indexOf(key);
+            if (index < 0) {
+                joined = joined.withEntryAt(-1 - index, key, number);
+            } else if (joined.valueAt(index) < number) {
+                joined = joined.withValueAt(index, number);
+            }
         }
         return joined;
     }

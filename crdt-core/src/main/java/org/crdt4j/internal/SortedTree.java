@@ -221,8 +221,8 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
     private int search(Node node, K key) {
         int low = 0;
         int high = node.keys.length - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
+        /* begins with the last key, since most trees grow at their end */
+        for (int middle = high; low <= high; middle = (low + high) >>> 1) {
             int sign = order.compare(cast(node.keys[middle]), key);
             if (sign == 0) {
                 return middle;

@@ -50,7 +50,9 @@ final class Timeline<E> {
         @Override
         public Timeline<Object> plus(
                 Timeline<Object> before, List<LogEntry<Object>> added, SortedTree<Dot, LogEntry<Object>> all) {
-            return new Timeline<>(new Growth<>(before, added), all);
+            return added.size() == 1 && before.isContinuedBy(added.get(0))
+                    ? new Timeline<>(before, added.get(0), all)
+                    : new Timeline<>(new Growth<>(before, added), all);
         }
     };
 
@@ -89,6 +91,26 @@ final class Timeline<E> {
         waiting = SortedTree.empty();
         awaited = SortedTree.empty();
         missing = SortedTree.empty();
+    }
+
+    private Timeline(Timeline<E> before, LogEntry<E> next, SortedTree<Dot, LogEntry<E>> all) {
+        root = before.root;
+        Node<E> node = new Node<>(next, root);
+        entries = all;
+        order = before.order.withEntryAt(before.order.size(), node, next);
+        deep = before.deep;
+        frontier = SortedTree.<Dot, Node<E>>empty().withEntryAt(0, next.dot(), node);
+        waiting = before.waiting;
+        awaited = before.awaited;
+        missing = before.missing;
+    }
+
+    /* The usual case: an entry answers the only newest one, and is later than all. That one is last, since it descends from all others. */
+    private boolean isContinuedBy(LogEntry<E> next) {
+        return awaited.isEmpty()
+                && frontier.size() == 1
+                && next.parents().equals(frontier())
+                && !frontier.valueAt(0).top().isGreaterThan(next);
     }
 
     private Timeline(Growth<E> growth, SortedTree<Dot, LogEntry<E>> all) {
