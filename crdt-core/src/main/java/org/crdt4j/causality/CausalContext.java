@@ -27,11 +27,7 @@ public final class CausalContext implements DotCover {
         this.numbers = numbers;
     }
 
-    /**
-     * Returns the empty context.
-     *
-     * @return the empty context
-     */
+    /** Returns the empty context. */
     public static CausalContext empty() {
         return EMPTY;
     }
@@ -41,7 +37,6 @@ public final class CausalContext implements DotCover {
      *
      * @param origin the replica that created the event
      * @param counter the number of the event, from 1
-     * @return the context
      */
     public static CausalContext of(ReplicaId origin, long counter) {
         return ofInterval(origin, counter, counter);
@@ -50,10 +45,8 @@ public final class CausalContext implements DotCover {
     /**
      * Returns the context of consecutive dots of one replica.
      *
-     * @param origin the replica
      * @param low the first counter, at least 1
      * @param high the last counter, at least {@code low}
-     * @return the context
      */
     public static CausalContext ofInterval(ReplicaId origin, long low, long high) {
         Objects.requireNonNull(origin, "origin");
@@ -72,7 +65,6 @@ public final class CausalContext implements DotCover {
      * @param counter the number of the first event
      * @param otherOrigin the replica that created the second event
      * @param otherCounter the number of the second event
-     * @return the context
      */
     public static CausalContext of(ReplicaId origin, long counter, ReplicaId otherOrigin, long otherCounter) {
         int order = origin.compareTo(otherOrigin);
@@ -92,12 +84,7 @@ public final class CausalContext implements DotCover {
         return new CausalContext(new ReplicaId[] {origin}, new long[][] {ofBoth});
     }
 
-    /**
-     * Returns the context of several events.
-     *
-     * @param dots their dots
-     * @return the context
-     */
+    /** Returns the context of several events. */
     public static CausalContext of(Dot... dots) {
         MutableCausalContext context = new MutableCausalContext();
         for (Dot dot : dots) {
@@ -106,24 +93,14 @@ public final class CausalContext implements DotCover {
         return context.snapshot();
     }
 
-    /**
-     * Returns the context of all dots that a version vector covers.
-     *
-     * @param vector the vector
-     * @return the context
-     */
+    /** Returns the context of all dots that a version vector covers. */
     public static CausalContext of(VersionVector vector) {
         MutableCausalContext context = new MutableCausalContext();
         vector.forEach(context::fill);
         return context.snapshot();
     }
 
-    /**
-     * Returns the context of all dots in a store.
-     *
-     * @param store the store
-     * @return its dots
-     */
+    /** Returns the context of all dots in a store. */
     public static CausalContext of(DotStore<?> store) {
         if (store instanceof DotSet.One one) {
             return of(one.origin(), one.counter());
@@ -136,7 +113,6 @@ public final class CausalContext implements DotCover {
     /**
      * Returns the context of a delta whose event supersedes a store.
      *
-     * @param observed the store
      * @param dot the event
      * @return the dots of both
      */
@@ -158,7 +134,6 @@ public final class CausalContext implements DotCover {
      * Returns the context of a delta that was created without one: the dots in it and, if it is a single {@linkplain TimedWrites#write
      * write} that replaces another, the dot of the replaced write.
      *
-     * @param delta the store of the delta
      * @return the dots that the delta changes
      */
     public static CausalContext ofDelta(DotStore<?> delta) {
@@ -187,7 +162,6 @@ public final class CausalContext implements DotCover {
     /**
      * Returns whether this context contains another one.
      *
-     * @param other the other context
      * @return whether each of its dots is covered
      */
     public boolean covers(CausalContext other) {
@@ -203,7 +177,6 @@ public final class CausalContext implements DotCover {
     /**
      * Returns the union of both contexts.
      *
-     * @param other the other context
      * @return the least context that covers both
      */
     public CausalContext join(CausalContext other) {
@@ -239,7 +212,6 @@ public final class CausalContext implements DotCover {
      * Returns the dots of this context up to a given one, in the order of dots.
      *
      * @param last the last dot to include
-     * @return the dots up to it
      */
     public CausalContext upTo(Dot last) {
         Builder first = new Builder();
@@ -268,7 +240,6 @@ public final class CausalContext implements DotCover {
     /**
      * Returns whether all dots of this context belong to one given replica.
      *
-     * @param origin the replica
      * @return whether there is no dot of another replica; true for the empty context
      */
     public boolean isOnlyOf(ReplicaId origin) {
@@ -297,7 +268,6 @@ public final class CausalContext implements DotCover {
      * Returns a replica that has a dot here.
      *
      * @param index its position in {@link #origins}
-     * @return the replica
      */
     public ReplicaId origin(int index) {
         return origins[index];
@@ -316,7 +286,6 @@ public final class CausalContext implements DotCover {
     /**
      * Returns the highest event of a replica, regardless of gaps below it.
      *
-     * @param origin the replica
      * @return its highest event in this context, 0 if none
      */
     public long max(ReplicaId origin) {
@@ -331,7 +300,6 @@ public final class CausalContext implements DotCover {
         /**
          * Receives one interval.
          *
-         * @param origin the replica
          * @param low the first event
          * @param high the last event
          */
@@ -431,7 +399,6 @@ public final class CausalContext implements DotCover {
          * @param origin the replica, the same as in the previous call or a greater one
          * @param low its first event, at least two after the end of the replica's previous interval
          * @param high its last event
-         * @return this
          * @throws IllegalArgumentException if the order is not ascending
          */
         public Builder add(ReplicaId origin, long low, long high) {

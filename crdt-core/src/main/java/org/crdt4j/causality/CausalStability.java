@@ -63,7 +63,6 @@ public final class CausalStability {
     /**
      * Restores a tracker from a snapshot.
      *
-     * @param self this replica
      * @param snapshot the result of {@link #snapshot}
      */
     public CausalStability(ReplicaId self, Snapshot snapshot) {
@@ -177,7 +176,6 @@ public final class CausalStability {
     /**
      * Returns how far a member is behind: the number of operations that some member is known to have delivered and this one is not.
      *
-     * @param member the member
      * @return the number of operations, {@link Long#MAX_VALUE} if it does not fit; takes O(members * origins)
      * @throws IllegalArgumentException if the replica is not a member
      */
@@ -317,13 +315,7 @@ public final class CausalStability {
      */
     public record Snapshot(VersionVector stable, Map<ReplicaId, VersionVector> members, Map<ReplicaId, Long> retired) {
 
-        /**
-         * Copies the maps and refuses null.
-         *
-         * @param stable the stable operations
-         * @param members what each member is known to have delivered
-         * @param retired the number of the last operation of each retired member
-         */
+        /** Copies the maps and refuses null. */
         public Snapshot {
             Objects.requireNonNull(stable, "stable");
             members = Map.copyOf(members);

@@ -11,12 +11,7 @@ import java.util.Objects;
  */
 public record Dot(ReplicaId replica, long counter) implements Comparable<Dot> {
 
-    /**
-     * Refuses null and counters below 1.
-     *
-     * @param replica the replica that created the event
-     * @param counter the number of the event, from 1
-     */
+    /** Refuses null and counters below 1. */
     public Dot {
         Objects.requireNonNull(replica, "replica");
         if (counter < 1) {

@@ -21,7 +21,6 @@ public interface DotCover {
     /**
      * Returns the cover of a delta that was created without a context, see {@link CausalContext#ofDelta}.
      *
-     * @param delta the store of the delta
      * @return the dots that the delta changes
      */
     static DotCover ofDelta(DotStore<?> delta) {
@@ -41,7 +40,6 @@ public interface DotCover {
     /**
      * Returns whether a dot is covered.
      *
-     * @param dot the dot
      * @return whether it is in this set
      */
     default boolean covers(Dot dot) {
@@ -52,7 +50,6 @@ public interface DotCover {
      * Returns up to which event of a replica all are covered, if this is cheap to determine. Saves most membership tests to callers that
      * test many dots of one replica.
      *
-     * @param origin the replica
      * @return a number up to which all its events are covered; it may be lower than the actual one
      */
     default long contiguous(ReplicaId origin) {
@@ -62,7 +59,6 @@ public interface DotCover {
     /**
      * Returns how far the result for one event also holds for the events after it, so that callers can skip them.
      *
-     * @param origin the replica
      * @param low the event
      * @param high the last event of interest
      * @return an event from {@code low} to {@code high}. All events from {@code low} up to it are covered if {@code low} is, and none if it
@@ -75,7 +71,6 @@ public interface DotCover {
     /**
      * Returns whether consecutive events are covered.
      *
-     * @param origin the replica
      * @param low the first event
      * @param high the last event
      * @return whether all of them are in this set
@@ -95,7 +90,6 @@ public interface DotCover {
     /**
      * Returns the union of this cover and another one.
      *
-     * @param other the other cover
      * @return a live view of both
      */
     default DotCover or(DotCover other) {

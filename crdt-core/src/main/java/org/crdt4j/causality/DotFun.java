@@ -59,25 +59,13 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         target[2 * at + 1] = value(index);
     }
 
-    /**
-     * Returns the empty function.
-     *
-     * @param <V> the values
-     * @return the empty function
-     */
+    /** Returns the empty function. */
     @SuppressWarnings("unchecked")
     public static <V> DotFun<V> empty() {
         return (DotFun<V>) EMPTY;
     }
 
-    /**
-     * Returns a function with one entry.
-     *
-     * @param <V> the values
-     * @param dot the dot
-     * @param value its value
-     * @return the function
-     */
+    /** Returns a function with one entry. */
     public static <V> DotFun<V> of(Dot dot, V value) {
         return new DotFun<>(Objects.requireNonNull(dot, "dot"), Objects.requireNonNull(value, "value"));
     }
@@ -85,10 +73,8 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
     /**
      * Returns a function with several entries.
      *
-     * @param <V> the values
      * @param dots the dots, ascending and without duplicates
      * @param values their values, in the same order
-     * @return the function
      * @throws IllegalArgumentException if the dots are not ascending or the numbers differ
      */
     public static <V> DotFun<V> of(List<Dot> dots, List<? extends V> values) {
@@ -108,11 +94,7 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         return of(pairs, dots.size());
     }
 
-    /**
-     * Returns the number of entries.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of entries. */
     public int size() {
         return pairs == null ? 1 : pairs.length / 2;
     }
@@ -121,7 +103,6 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * Returns the dot of an entry.
      *
      * @param index the index of the entry, dots ascending
-     * @return the dot
      */
     public Dot dot(int index) {
         checkIndex(index);
@@ -138,7 +119,6 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
      * Returns the value of an entry.
      *
      * @param index the index of the entry, dots ascending
-     * @return the value
      */
     @SuppressWarnings("unchecked")
     public V value(int index) {

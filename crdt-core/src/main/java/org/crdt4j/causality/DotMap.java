@@ -58,7 +58,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         /**
          * Called when the store of a key has changed.
          *
-         * @param key the key
          * @param before its previous store, null if the key was absent
          * @param after its new store, null if the key is absent
          */
@@ -70,7 +69,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      *
      * @param <K> the keys
      * @param <S> the store of a key
-     * @return the empty map
      */
     public static <K, S extends DotStore<S>> DotMap<K, S> empty() {
         return DotTable.none();
@@ -81,7 +79,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      *
      * @param <K> the keys
      * @param <S> the store of a key
-     * @return the map
      */
     public static <K, S extends DotStore<S>> DotMap<K, S> nothingTouched() {
         return DotTable.<K, S>ofAll(List.of(), List.of(), true);
@@ -92,9 +89,7 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      *
      * @param <K> the keys
      * @param <S> the store of a key
-     * @param key the key
      * @param store the store to put there, or an empty store if everything that the context covers is removed
-     * @return the partial map
      */
     @SuppressWarnings("unchecked") // S is the class of the store
     public static <K, S extends DotStore<S>> DotMap<K, S> touching(K key, S store) {
@@ -110,11 +105,8 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Returns a partial map that puts one dot under one key. It is a single object, the smallest possible delta.
      *
-     * @param <K> the keys
-     * @param key the key
      * @param origin the replica that created the event
      * @param counter the number of the event, from 1
-     * @return the partial map
      */
     public static <K> DotMap<K, DotSet> touching(K key, ReplicaId origin, long counter) {
         OneDotMap.check(key, origin, counter);
@@ -128,7 +120,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @param <S> the store of a key
      * @param entries the entries; copied
      * @param partial whether the entries are all that the context touches
-     * @return the map
      * @throws IllegalArgumentException if a store is empty and the map is not partial
      */
     public static <K, S extends DotStore<S>> DotMap<K, S> of(Map<K, S> entries, boolean partial) {
@@ -143,7 +134,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
      * @param keys the keys, without duplicates
      * @param stores their stores, in the same order
      * @param partial whether the entries are all that the context touches
-     * @return the map
      * @throws IllegalArgumentException if a key is repeated, or if a store is empty and the map is not partial
      */
     public static <K, S extends DotStore<S>> DotMap<K, S> of(List<K> keys, List<S> stores, boolean partial) {
@@ -156,9 +146,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Returns the key in a row. Rows are numbered from 0 to {@linkplain #size size} - 1, in no particular order, and stay the same until
      * the map is edited.
-     *
-     * @param row the row
-     * @return its key
      */
     public abstract K key(int row);
 
@@ -190,7 +177,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Returns the store of a key.
      *
-     * @param key the key
      * @return its store, null if the key is absent
      */
     public final @Nullable S get(@Nullable Object key) {
@@ -201,7 +187,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Returns whether a key is listed.
      *
-     * @param key the key
      * @return whether {@link #get} finds a store
      */
     public final boolean containsKey(@Nullable Object key) {
@@ -251,18 +236,10 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         });
     }
 
-    /**
-     * Returns the number of keys.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of keys. */
     public abstract int size();
 
-    /**
-     * Returns whether this map lists every key that its context touches.
-     *
-     * @return whether it is partial
-     */
+    /** Returns whether this map lists every key that its context touches. */
     public abstract boolean isPartial();
 
     @Override
@@ -308,7 +285,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Replaces the store of a key; an empty store removes the key.
      *
-     * @param key the key
      * @param store its new store
      * @param editor permits editing in place
      * @return this map if the editor owns it, otherwise an edited copy that the editor owns
@@ -366,7 +342,6 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
     /**
      * Joins another map and reports every key that this changes.
      *
-     * @param other the other map
      * @param scope the contexts of both
      * @param observer called for each key whose store changes, or null; with an observer, nested maps are copied before they change
      * @return the joined map

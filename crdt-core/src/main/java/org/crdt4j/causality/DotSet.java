@@ -14,11 +14,7 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
 
     private DotSet() {}
 
-    /**
-     * Returns the empty set.
-     *
-     * @return the empty set
-     */
+    /** Returns the empty set. */
     public static DotSet empty() {
         return EMPTY;
     }
@@ -28,7 +24,6 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
      *
      * @param origin the replica that created the event
      * @param counter the number of the event
-     * @return the set
      */
     public static DotSet of(ReplicaId origin, long counter) {
         return new One(Objects.requireNonNull(origin, "origin"), counter);
@@ -38,7 +33,6 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
      * Returns a set of several dots.
      *
      * @param dots the dots, in any order
-     * @return the set
      */
     public static DotSet of(Dot... dots) {
         if (dots.length == 1) {
@@ -56,11 +50,7 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
         };
     }
 
-    /**
-     * Returns the number of dots.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of dots. */
     public abstract int size();
 
     /**
@@ -68,7 +58,6 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
      *
      * @param origin the replica that created the event
      * @param counter the number of the event
-     * @return whether it is
      */
     public abstract boolean contains(ReplicaId origin, long counter);
 

@@ -30,11 +30,7 @@ public interface DotStore<S extends DotStore<S>> {
      */
     boolean isEmpty();
 
-    /**
-     * Returns the empty store of this kind.
-     *
-     * @return the bottom
-     */
+    /** Returns the empty store of this kind. */
     S bottom();
 
     /**
@@ -68,7 +64,6 @@ public interface DotStore<S extends DotStore<S>> {
      *
      * <p>A store whose parts have several dots assigns each part to the window that has its latest dot.
      *
-     * @param window covers the dots of the part
      * @return the part; all of its dots are in the window or before it
      */
     default S within(DotCover window) {
@@ -98,8 +93,6 @@ public interface DotStore<S extends DotStore<S>> {
     /**
      * Returns the content of a delta that removes everything in this store: the part of {@link #removed} that is not in this store yet. The
      * delta also needs a context.
-     *
-     * @return the content of the delta
      */
     default S removal() {
         return removed();
@@ -133,7 +126,6 @@ public interface DotStore<S extends DotStore<S>> {
      *
      * <p>A kind of store that does not implement this method stays different at each replica.
      *
-     * @param other the other store
      * @param events creates the new dots and records the replaced ones
      * @return the content of the delta, whose context is in {@code events}; empty if both stores show the same
      */

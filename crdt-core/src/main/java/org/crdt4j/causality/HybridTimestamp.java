@@ -27,7 +27,6 @@ public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp
      *
      * @param millis milliseconds since 1970, from 0 to {@link #MAX_MILLIS}
      * @param counter from 0 to 65,535
-     * @return the timestamp
      * @throws IllegalArgumentException if a part does not fit
      */
     public static HybridTimestamp of(long millis, int counter) {
@@ -95,7 +94,6 @@ public record HybridTimestamp(long packed) implements Comparable<HybridTimestamp
     /**
      * Returns the later of two timestamps.
      *
-     * @param other the other timestamp
      * @return the other one if it is later, otherwise this one
      */
     public HybridTimestamp max(HybridTimestamp other) {

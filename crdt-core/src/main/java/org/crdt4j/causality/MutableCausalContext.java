@@ -120,7 +120,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Returns whether this context contains another one.
      *
-     * @param other the context
      * @return whether each of its dots is covered
      */
     public boolean covers(CausalContext other) {
@@ -142,7 +141,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Creates the next event of a replica, after the highest one seen of it, and adds it to this context.
      *
-     * @param origin the replica
      * @return the event's number
      * @throws ArithmeticException if there is no greater number
      */
@@ -160,7 +158,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Returns the highest event of a replica, regardless of gaps below it.
      *
-     * @param origin the replica
      * @return its highest event in this context, 0 if none
      */
     public long max(ReplicaId origin) {
@@ -207,7 +204,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Adds all events of a replica up to a number.
      *
-     * @param origin the replica
      * @param counter the highest event
      * @return whether any of them is new
      */
@@ -218,7 +214,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Adds consecutive events of a replica.
      *
-     * @param origin the replica
      * @param low the first
      * @param high the last
      * @return whether any of them is new
@@ -299,7 +294,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Adds all dots of a context.
      *
-     * @param other the context
      * @return whether any of them is new
      */
     public boolean addAll(CausalContext other) {
@@ -326,7 +320,6 @@ public final class MutableCausalContext implements DotCover {
     /**
      * Adds the dots that a delta without a context changes, see {@link CausalContext#ofDelta}.
      *
-     * @param delta the store of the delta
      * @return whether any of them is new
      */
     public boolean addDelta(DotStore<?> delta) {

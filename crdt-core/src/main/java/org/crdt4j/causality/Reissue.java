@@ -51,18 +51,12 @@ public final class Reissue {
 
     /**
      * Returns the number of calls of {@link #replace} and {@link #next} so far; if it grows, there was a difference.
-     *
-     * @return the number of calls
      */
     public long count() {
         return count;
     }
 
-    /**
-     * Returns the context of the delta: all replaced dots and the new ones.
-     *
-     * @return the context of the delta
-     */
+    /** Returns the context of the delta: all replaced dots and the new ones. */
     public CausalContext context() {
         return context.snapshot();
     }

@@ -16,12 +16,7 @@ import java.util.random.RandomGenerator;
  */
 public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaId> {
 
-    /**
-     * Refuses a negative incarnation.
-     *
-     * @param id the random part
-     * @param incarnation the number of the incarnation, from 0
-     */
+    /** Refuses a negative incarnation. */
     public ReplicaId {
         if (incarnation < 0) {
             throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);
@@ -38,11 +33,7 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
         return new ReplicaId(id, 0);
     }
 
-    /**
-     * Returns a new identity from a cryptographically secure random generator.
-     *
-     * @return the identity
-     */
+    /** Returns a new identity from a cryptographically secure random generator. */
     public static ReplicaId random() {
         return of(new SecureRandom().nextLong());
     }
@@ -51,7 +42,6 @@ public record ReplicaId(long id, int incarnation) implements Comparable<ReplicaI
      * Returns an identity from a given random generator, for tests and simulations.
      *
      * @param random the generator
-     * @return the identity
      */
     public static ReplicaId random(RandomGenerator random) {
         return of(random.nextLong());

@@ -65,7 +65,6 @@ public final class Retiming {
      * Returns whether a write has to get a new time. The writes of one store have to be replaced in the order of their times.
      *
      * @param dot the event of the write
-     * @param time the time of the write
      * @return whether its time is too late, its author is selected and the maximum is not reached
      */
     public boolean isDue(Dot dot, HybridTimestamp time) {
@@ -114,11 +113,7 @@ public final class Retiming {
         return replaced.size();
     }
 
-    /**
-     * Returns the context of the delta: the replaced events and the new ones.
-     *
-     * @return the context of the delta
-     */
+    /** Returns the context of the delta: the replaced events and the new ones. */
     public CausalContext context() {
         return context.snapshot();
     }

@@ -37,8 +37,6 @@ public final class TimedWrites {
     /**
      * Returns whether a write wins against another one. This is the rule of all last-writer-wins types.
      *
-     * @param dot the dot of the write
-     * @param write the write
      * @param others concurrent writes
      * @param index the index of the other write
      * @return whether the write has a later time, or the same time and a greater dot
@@ -51,7 +49,6 @@ public final class TimedWrites {
     /**
      * Returns the winning value.
      *
-     * @param <V> the value
      * @param writes concurrent writes
      * @return the value of the greatest write, null if there is none or if it is a removal
      */
@@ -79,10 +76,7 @@ public final class TimedWrites {
     /**
      * Returns the winning value of a key.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param map the writes of each key
-     * @param key a key
      * @return the value of its greatest write, null if there is none or if it is a removal
      */
     public static <K, V> @Nullable V value(DotMap<K, DotFun<Stamped<V>>> map, @Nullable Object key) {
@@ -108,7 +102,6 @@ public final class TimedWrites {
      * Returns the number of keys whose greatest write has a value. Takes O(1) for the map of a live object.
      *
      * @param map the writes of each key
-     * @return how many there are
      */
     public static int present(DotMap<?, ? extends DotFun<? extends Stamped<?>>> map) {
         if (map instanceof DotTable<?, ?> table && table.column() instanceof TimedColumn<?> column) {
@@ -141,8 +134,6 @@ public final class TimedWrites {
     /**
      * Returns the keys whose greatest write has a value, with these values.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param map the writes of each key
      * @return an iterator over the current map; it fails if keys are added or removed
      */
@@ -193,11 +184,8 @@ public final class TimedWrites {
     /**
      * Writes a value with the present time if the key has at most one write, which is the usual case. Creates no object except the delta.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param map the writes of each key
      * @param editor the {@linkplain DotMap#ownedBy owner} of the map
-     * @param key the key
      * @param value the value, null to remove
      * @param source creates the event and the time of the write
      * @return the store of the {@linkplain CausalContext#ofDelta delta}; null if the key has several writes, and then nothing has changed
@@ -220,12 +208,8 @@ public final class TimedWrites {
     /**
      * Writes a value with a given time if the key has no write, or a single one that is earlier.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param map the writes of each key
      * @param editor the {@linkplain DotMap#ownedBy owner} of the map
-     * @param key the key
-     * @param time the time of the write
      * @param value the value, null to remove
      * @param source creates the event of the write
      * @return the store of the {@linkplain CausalContext#ofDelta delta}; null in all other cases, and then nothing has changed

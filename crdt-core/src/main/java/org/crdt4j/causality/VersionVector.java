@@ -30,11 +30,7 @@ public final class VersionVector implements DotCover {
         this.entries = entries;
     }
 
-    /**
-     * Returns the empty vector, which covers no event.
-     *
-     * @return the empty vector
-     */
+    /** Returns the empty vector, which covers no event. */
     public static VersionVector empty() {
         return EMPTY;
     }
@@ -42,9 +38,7 @@ public final class VersionVector implements DotCover {
     /**
      * Returns a vector of all events of one replica up to a number.
      *
-     * @param origin the replica
      * @param counter its highest event; 0 returns the empty vector
-     * @return the vector
      */
     public static VersionVector of(ReplicaId origin, long counter) {
         return wrap(MaxVector.of(origin, counter));
@@ -54,7 +48,6 @@ public final class VersionVector implements DotCover {
      * Returns a vector with the entries of a map.
      *
      * @param entries the highest event of each replica
-     * @return the vector
      */
     public static VersionVector copyOf(Map<ReplicaId, Long> entries) {
         return wrap(MaxVector.copyOf(entries));
@@ -108,7 +101,6 @@ public final class VersionVector implements DotCover {
     /**
      * Returns the highest event of a replica.
      *
-     * @param origin the replica
      * @return its highest event in this vector, 0 if there is none
      */
     public long get(ReplicaId origin) {
@@ -134,7 +126,6 @@ public final class VersionVector implements DotCover {
     /**
      * Returns whether this vector covers another one.
      *
-     * @param other the other vector
      * @return whether each entry of this vector is at least as high
      */
     public boolean covers(VersionVector other) {
@@ -144,9 +135,7 @@ public final class VersionVector implements DotCover {
     /**
      * Returns this vector with the entry of a replica raised.
      *
-     * @param origin the replica
      * @param counter its new entry; ignored if the current one is higher
-     * @return the raised vector
      */
     public VersionVector with(ReplicaId origin, long counter) {
         return same(entries.with(origin, counter));
@@ -155,7 +144,6 @@ public final class VersionVector implements DotCover {
     /**
      * Returns the least upper bound of both: the higher entry of each replica.
      *
-     * @param other the other vector
      * @return the least vector that covers both; this object if it already covers the other
      */
     public VersionVector join(VersionVector other) {
@@ -165,7 +153,6 @@ public final class VersionVector implements DotCover {
     /**
      * Returns the greatest lower bound of both: the lower entry of each replica.
      *
-     * @param other the other vector
      * @return the greatest vector that both cover
      */
     public VersionVector meet(VersionVector other) {
@@ -175,7 +162,6 @@ public final class VersionVector implements DotCover {
     /**
      * Compares this vector with another one.
      *
-     * @param other the other vector
      * @return before, after, equal or concurrent
      */
     public CausalOrder compare(VersionVector other) {

@@ -91,7 +91,6 @@ public final class ClassHistory {
      * Adds a component. Values that were stored earlier have the default. Replicas that do not know the component yet read the rest of the
      * value, and pass the component on.
      *
-     * @param name the name of the component
      * @param whereAbsent the default, which must have the type of the component; null if the constructor accepts it
      * @return the extended history
      */
@@ -105,7 +104,6 @@ public final class ClassHistory {
     /**
      * Removes a component. If other replicas still have it, its values are passed on.
      *
-     * @param name the name of the component
      * @param standIn the value that replicas with the component read in values written from now on
      * @return the extended history
      */
@@ -117,7 +115,6 @@ public final class ClassHistory {
      * Removes a component and discards its values instead of passing them on. Replace {@link #removed} with this when no replica has the
      * component any more, and none will return to a version that has it.
      *
-     * @param name the name of the component
      * @param standIn the same value as before
      * @return the extended history
      */

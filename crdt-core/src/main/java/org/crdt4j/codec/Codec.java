@@ -64,11 +64,7 @@ public final class Codec {
         this.plain = compressing ? new Codec(classes, limits, false) : this;
     }
 
-    /**
-     * Returns a codec for values that need no registration, with the default limits.
-     *
-     * @return the codec
-     */
+    /** Returns a codec for values that need no registration, with the default limits. */
     public static Codec standard() {
         return STANDARD;
     }
@@ -112,7 +108,6 @@ public final class Codec {
      * Returns this codec with a smaller maximum size of messages, for a caller that encodes parts of a larger value. The limit is never
      * raised.
      *
-     * @param maxMessageBytes the maximum size of a message
      * @return a codec with the same classes and otherwise the same limits
      */
     public Codec upTo(int maxMessageBytes) {
@@ -122,18 +117,13 @@ public final class Codec {
     /**
      * Returns this codec with other limits.
      *
-     * @param others the limits
      * @return a codec with the same classes
      */
     public Codec with(Limits others) {
         return new Codec(classes, others, compressing);
     }
 
-    /**
-     * Returns the limits for messages.
-     *
-     * @return the limits
-     */
+    /** Returns the limits for messages. */
     public Limits limits() {
         return limits;
     }
@@ -181,8 +171,6 @@ public final class Codec {
      * Encodes a value.
      *
      * @param <T> the kind of value
-     * @param format the format of the value
-     * @param value the value
      * @return a message
      * @throws IllegalArgumentException if the class of an application value is not registered
      * @throws org.crdt4j.error.LimitExceededException if the message would exceed the limits
@@ -195,8 +183,6 @@ public final class Codec {
      * Encodes a delta or a state together with the name of its type.
      *
      * @param <D> the kind of delta
-     * @param type the type
-     * @param delta the delta
      * @return a message
      * @throws IllegalArgumentException if the class of an application value is not registered
      * @throws org.crdt4j.error.LimitExceededException if the message would exceed the limits
@@ -225,9 +211,7 @@ public final class Codec {
      * HybridTimestamp)}.
      *
      * @param <T> the kind of value
-     * @param format the format of the value
      * @param message the whole message
-     * @return the value
      * @throws CorruptDataException if this is not a message of this format
      * @throws org.crdt4j.error.LimitExceededException if the message exceeds the limits
      */
@@ -239,7 +223,6 @@ public final class Codec {
      * Decodes a value, and refuses it if it contains a timestamp too far in the future.
      *
      * @param <T> the kind of value
-     * @param format the format of the value
      * @param message the whole message
      * @param notAfter the latest timestamp that is accepted
      * @return the value, with the latest timestamp that it contains
@@ -255,9 +238,7 @@ public final class Codec {
      * byte[], HybridTimestamp)}.
      *
      * @param <D> the kind of delta
-     * @param type the type
      * @param message the whole message
-     * @return the delta
      * @throws CorruptDataException if this is not the message of a delta
      * @throws IncompatibleTypeException if the delta is of another type
      * @throws org.crdt4j.error.LimitExceededException if the message exceeds the limits
@@ -270,7 +251,6 @@ public final class Codec {
      * Decodes a delta or a state, and refuses it if it contains a timestamp too far in the future.
      *
      * @param <D> the kind of delta
-     * @param type the type
      * @param message the whole message
      * @param notAfter the latest timestamp that is accepted
      * @return the delta, with the latest timestamp that it contains
@@ -307,7 +287,6 @@ public final class Codec {
      * Returns an encoder for a stream of deltas over one reliable connection, whose messages are shorter than separate ones.
      *
      * @param <D> the kind of delta
-     * @param type the type
      * @return a new encoder
      */
     public <D extends Delta<D>> DeltaEncoder<D> encoder(CrdtType<?, D, ?> type) {
@@ -318,7 +297,6 @@ public final class Codec {
      * Returns a decoder for the messages of one {@link #encoder}.
      *
      * @param <D> the kind of delta
-     * @param type the type
      * @return a new decoder
      */
     public <D extends Delta<D>> DeltaDecoder<D> decoder(CrdtType<?, D, ?> type) {
@@ -350,7 +328,6 @@ public final class Codec {
          *
          * @param type an enum, a record, or a class with a constructor without parameters
          * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
-         * @return this builder
          * @throws IllegalArgumentException if the class cannot be used, or if the class or the number is already registered
          */
         public Builder register(Class<?> type, int id) {
@@ -363,7 +340,6 @@ public final class Codec {
          * @param type the record or class
          * @param id its number, which must not change
          * @param history the changes since then
-         * @return this builder
          * @throws IllegalArgumentException if the history does not match the current class, if the class cannot be used, or if the class or
          * the number is already registered
          */
@@ -379,7 +355,6 @@ public final class Codec {
          * @param type the enum
          * @param id its number, which must not change
          * @param history the changes since it was first stored
-         * @return this builder
          * @throws IllegalArgumentException if the history does not match the enum, or if the enum or the number is already registered
          */
         public <E extends Enum<E>> Builder register(Class<E> type, int id, EnumHistory history) {
@@ -396,11 +371,9 @@ public final class Codec {
          *
          * @param <T> the class
          * @param <V> the stored value: a string, a list, a registered record, or any other value that can be stored
-         * @param type the class
          * @param id its number, at least {@link #FIRST_ID}; the same at every replica, and never reused for another class
          * @param writer converts an instance to the stored value
          * @param reader converts the stored value to an instance; may refuse a value with an exception
-         * @return this builder
          * @throws IllegalArgumentException if the class needs no registration, or if the class or the number is already registered
          */
         public <T, V> Builder register(
@@ -430,7 +403,6 @@ public final class Codec {
          * Sets the limits.
          *
          * @param newLimits the limits for messages
-         * @return this builder
          */
         public Builder limits(Limits newLimits) {
             limits = Objects.requireNonNull(newLimits, "newLimits");
@@ -440,7 +412,6 @@ public final class Codec {
         /**
          * Builds the codec.
          *
-         * @return a codec
          * @throws IllegalArgumentException if the class of a default in a {@link ClassHistory} is not registered
          */
         public Codec build() {

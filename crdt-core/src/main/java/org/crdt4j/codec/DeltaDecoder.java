@@ -38,7 +38,6 @@ public final class DeltaDecoder<D extends Delta<D>> {
      * Decodes the next message, without checking the times of writes.
      *
      * @param message the whole message
-     * @return the delta
      * @throws CorruptDataException if the message is invalid, or not the next one
      * @throws org.crdt4j.error.IncompatibleTypeException if the delta is of another type
      * @throws org.crdt4j.error.LimitExceededException if the message exceeds the limits

@@ -49,7 +49,6 @@ public final class DeltaEncoder<D extends Delta<D>> {
     /**
      * Encodes the next delta, or a state. If this throws, the encoder remains usable.
      *
-     * @param delta the delta
      * @return a message, which has to be sent
      * @throws IllegalArgumentException if the class of an application value is not registered
      * @throws LimitExceededException if the message would exceed the limits

@@ -25,11 +25,7 @@ public final class EnumHistory {
         this.unknown = unknown;
     }
 
-    /**
-     * Returns a history without changes.
-     *
-     * @return the history
-     */
+    /** Returns a history without changes. */
     public static EnumHistory start() {
         return new EnumHistory(Map.of(), Map.of(), null);
     }
@@ -38,7 +34,6 @@ public final class EnumHistory {
      * Renames a constant. It is still stored under its first name, so replicas with the old and the new name are compatible.
      *
      * @param first the name under which it was first stored
-     * @param constant the constant
      * @return the extended history
      */
     public EnumHistory renamed(String first, Enum<?> constant) {

@@ -9,7 +9,6 @@ import org.crdt4j.crdt.WireInput;
 /**
  * A value preceded by its length in bytes, so that a reader that does not know the tag can skip it.
  *
- * @param <V> the values
  * @param writer writes the content
  * @param reader reads the content, which has to consume all of the bytes
  */

@@ -19,15 +19,7 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
 
     private static final Limits DEFAULTS = new Limits(64 << 20, 1 << 20, 32, 1 << 16, 2_000_000);
 
-    /**
-     * Checks that every limit is positive, and that the depth is at most 1,000.
-     *
-     * @param maxMessageBytes the size of a message in bytes
-     * @param maxValueBytes the encoded size in bytes of one application value
-     * @param maxDepth the nesting depth of a value
-     * @param maxReplicas the number of replica identities in one message
-     * @param maxItems the total number of entries, dots, intervals and elements of collections
-     */
+    /** Checks that every limit is positive, and that the depth is at most 1,000. */
     public Limits {
         if (maxMessageBytes < 1 || maxValueBytes < 1 || maxDepth < 1 || maxReplicas < 1 || maxItems < 1) {
             throw new IllegalArgumentException("every limit must be at least 1");
@@ -37,11 +29,7 @@ public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int m
         }
     }
 
-    /**
-     * Returns the default limits.
-     *
-     * @return the defaults
-     */
+    /** Returns the default limits. */
     public static Limits defaults() {
         return DEFAULTS;
     }

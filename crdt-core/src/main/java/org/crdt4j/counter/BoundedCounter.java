@@ -56,11 +56,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         replica = replicaContext.replica();
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CrdtType<BoundedCounter, Rights, ValueChange<BigInteger>> type() {
         return TYPE;
     }
@@ -89,11 +85,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return state.balance().max(BigInteger.ZERO);
     }
 
-    /**
-     * Returns the number that this replica can decrement or transfer now.
-     *
-     * @return its rights
-     */
+    /** Returns the number that this replica can decrement or transfer now. */
     public BigInteger ownRights() {
         return state().balanceOf(replica).max(BigInteger.ZERO);
     }
@@ -126,7 +118,6 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      * Increments the counter and gives this replica the same number of rights.
      *
      * @param amount the number to add, 0 or more
-     * @return the delta
      * @throws IllegalArgumentException if the amount is negative
      * @throws ArithmeticException if the total of this replica's increments would not fit into a {@code long}; the counter is then
      * unchanged
@@ -139,11 +130,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return commit(Rights.given(replica, replica, Math.addExact(state().givenBy(replica, replica), amount)));
     }
 
-    /**
-     * Increments the counter by 1 and gives this replica one right.
-     *
-     * @return the delta
-     */
+    /** Increments the counter by 1 and gives this replica one right. */
     public Rights increment() {
         return increment(1);
     }
@@ -152,7 +139,6 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      * Decrements the counter and uses the same number of rights.
      *
      * @param amount the number to subtract, 0 or more
-     * @return the delta
      * @throws IllegalArgumentException if the amount is negative
      * @throws InsufficientRightsException if this replica does not have enough rights; the counter is then unchanged
      * @throws ArithmeticException if the total of this replica's decrements would not fit into a {@code long}; the counter is then
@@ -170,7 +156,6 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     /**
      * Decrements the counter by 1 and uses one right.
      *
-     * @return the delta
      * @throws InsufficientRightsException if this replica has no rights; the counter is then unchanged
      */
     public Rights decrement() {
@@ -183,7 +168,6 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      *
      * @param amount the number of rights, 0 or more
      * @param to the other replica
-     * @return the delta
      * @throws IllegalArgumentException if the amount is negative, or if the other replica is this one
      * @throws InsufficientRightsException if this replica does not have enough rights; nothing is transferred
      * @throws ArithmeticException if the total of the transfers to the other replica would not fit into a {@code long}; nothing is

@@ -68,16 +68,7 @@ public final class CountStore implements DotStore<CountStore> {
      */
     public record Entry(ReplicaId origin, long birth, long event, long total, long resetEvent, long resetTotal) {
 
-        /**
-         * Refuses null and events in the wrong order.
-         *
-         * @param origin the replica
-         * @param birth the event that started this entry
-         * @param event its latest increment or decrement
-         * @param total the replica's running total at that event
-         * @param resetEvent the event up to which it was reset; 0 if never
-         * @param resetTotal the replica's running total at that event
-         */
+        /** Refuses null and events in the wrong order. */
         public Entry {
             Objects.requireNonNull(origin, "origin");
             boolean resetFits = resetEvent == 0
@@ -138,21 +129,12 @@ public final class CountStore implements DotStore<CountStore> {
         this.owner = owner;
     }
 
-    /**
-     * Returns the empty store.
-     *
-     * @return the empty store
-     */
+    /** Returns the empty store. */
     public static CountStore empty() {
         return EMPTY;
     }
 
-    /**
-     * Returns a store of one entry.
-     *
-     * @param entry the entry
-     * @return the store
-     */
+    /** Returns a store of one entry. */
     public static CountStore of(Entry entry) {
         return new CountStore(entry.origin, NONE, new long[WIDTH], null).set(0, entry);
     }
@@ -272,7 +254,6 @@ public final class CountStore implements DotStore<CountStore> {
     /**
      * Returns a store in which an entry replaces the previous one of its replica.
      *
-     * @param entry the entry
      * @return the changed store
      */
     public CountStore with(Entry entry) {
@@ -472,11 +453,7 @@ public final class CountStore implements DotStore<CountStore> {
         return origin -> allStable || origin.equals(surroundings.replica());
     }
 
-    /**
-     * Returns the format of these stores.
-     *
-     * @return the format
-     */
+    /** Returns the format of these stores. */
     public static WireFormat<CountStore> format() {
         return CountFormat.INSTANCE;
     }

@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  * immutable. Not thread-safe.
  *
  * <p>Compare Weidner, Almeida, "An Oblivious Observed-Reset Embeddable Replicated Counter", 2022.
- *
- * @param <K> the keys
  */
 public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>> {
 
@@ -62,12 +60,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K> CausalType<CounterMap<K>, DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>> type() {
         return (CausalType<CounterMap<K>, DotMap<K, CountStore>, MapChange<K, ValueChange<BigInteger>>>)
@@ -77,7 +70,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Returns the count of a key, as a {@code long}.
      *
-     * @param key the key
      * @return the count, 0 if the key is absent
      * @throws ArithmeticException if the count does not fit; then use {@link #bigValue}
      */
@@ -88,7 +80,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Returns the count of a key.
      *
-     * @param key the key
      * @return the count, of any size; 0 if the key is absent
      */
     public BigInteger bigValue(Object key) {
@@ -98,7 +89,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Returns whether a key is present.
      *
-     * @param key the key
      * @return whether it was counted and not removed since
      */
     public boolean containsKey(Object key) {
@@ -109,19 +99,13 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         return counts != null && !counts.isZero();
     }
 
-    /**
-     * Returns the present keys, in O(1). Iterating them also passes the removed keys that are not compacted.
-     *
-     * @return the present keys
-     */
+    /** Returns the present keys, in O(1). Iterating them also passes the removed keys that are not compacted. */
     public Set<K> keys() {
         return value().keySet();
     }
 
     /**
      * Returns the number of present keys. The first call counts them, later ones take time for the keys changed since.
-     *
-     * @return the number of keys
      */
     public int size() {
         return sizeOf(frozenStore());
@@ -147,8 +131,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Adds 1 to the count of a key.
      *
-     * @param key the key
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the count is then unchanged
      */
     public Causal<DotMap<K, CountStore>> increment(K key) {
@@ -158,9 +140,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Adds a number to the count of a key. Adding 0 keeps the key in spite of a concurrent remove.
      *
-     * @param key the key
      * @param amount the number to add; negative to subtract
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the count is then unchanged
      */
     public Causal<DotMap<K, CountStore>> increment(K key, long amount) {
@@ -179,8 +159,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Subtracts 1 from the count of a key.
      *
-     * @param key the key
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the count is then unchanged
      */
     public Causal<DotMap<K, CountStore>> decrement(K key) {
@@ -190,9 +168,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Subtracts a number from the count of a key.
      *
-     * @param key the key
      * @param amount the number to subtract; negative to add
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the count is then unchanged
      */
     public Causal<DotMap<K, CountStore>> decrement(K key, long amount) {
@@ -202,7 +178,6 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     /**
      * Removes a key and cancels all counts for it that this replica has seen.
      *
-     * @param key the key
      * @return the delta, empty if the key is absent
      */
     public Causal<DotMap<K, CountStore>> remove(K key) {
@@ -221,11 +196,7 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
         return delta;
     }
 
-    /**
-     * Removes every key and cancels all counts that this replica has seen.
-     *
-     * @return the delta
-     */
+    /** Removes every key and cancels all counts that this replica has seen. */
     public Causal<DotMap<K, CountStore>> clear() {
         return removeAll();
     }

@@ -44,11 +44,7 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
         counts = new OwnCounts(replica, 1);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CrdtType<GrowOnlyCounter, Tally, ValueChange<BigInteger>> type() {
         return TYPE;
     }
@@ -56,7 +52,6 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     /**
      * Returns the sum of all increments, as a {@code long}.
      *
-     * @return the value
      * @throws ArithmeticException if the value does not fit; then use {@link #bigValue()}
      */
     @Override
@@ -77,7 +72,6 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
     /**
      * Adds 1.
      *
-     * @return the delta
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public Tally increment() {
@@ -88,7 +82,6 @@ public final class GrowOnlyCounter extends DotlessCrdt<Tally, ValueChange<BigInt
      * Adds a number.
      *
      * @param amount the number to add, 0 or more
-     * @return the delta
      * @throws IllegalArgumentException if the amount is negative
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */

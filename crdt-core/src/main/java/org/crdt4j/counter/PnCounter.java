@@ -58,11 +58,7 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
         counts = new OwnCounts(replica, 2);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CrdtType<PnCounter, Tallies, ValueChange<BigInteger>> type() {
         return TYPE;
     }
@@ -70,7 +66,6 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Returns the increments minus the decrements, as a {@code long}.
      *
-     * @return the value
      * @throws ArithmeticException if the value does not fit; then use {@link #bigValue()}
      */
     @Override
@@ -92,7 +87,6 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Adds 1.
      *
-     * @return the delta
      * @throws ArithmeticException if the total of this replica's increments would not fit into a {@code long}; the counter is then
      * unchanged
      */
@@ -104,7 +98,6 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
      * Adds a number.
      *
      * @param amount the number to add; negative to subtract
-     * @return the delta
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public Tallies increment(long amount) {
@@ -117,7 +110,6 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
     /**
      * Subtracts 1.
      *
-     * @return the delta
      * @throws ArithmeticException if the total of this replica's decrements would not fit into a {@code long}; the counter is then
      * unchanged
      */
@@ -129,7 +121,6 @@ public final class PnCounter extends DotlessCrdt<PnCounter.Tallies, ValueChange<
      * Subtracts a number.
      *
      * @param amount the number to subtract; negative to add
-     * @return the delta
      * @throws ArithmeticException if this replica's total would not fit into a {@code long}; the counter is then unchanged
      */
     public Tallies decrement(long amount) {

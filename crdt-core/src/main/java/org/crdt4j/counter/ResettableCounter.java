@@ -45,11 +45,7 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<ResettableCounter, CountStore, ValueChange<BigInteger>> type() {
         return TYPE;
     }
@@ -57,7 +53,6 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     /**
      * Returns everything that was counted and not reset, as a {@code long}.
      *
-     * @return the value
      * @throws ArithmeticException if the value does not fit; then use {@link #bigValue()}
      */
     @Override
@@ -82,7 +77,6 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     /**
      * Adds 1.
      *
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<CountStore> increment() {
@@ -93,7 +87,6 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
      * Adds a number.
      *
      * @param amount the number to add; negative to subtract
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<CountStore> increment(long amount) {
@@ -109,7 +102,6 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     /**
      * Subtracts 1.
      *
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<CountStore> decrement() {
@@ -120,18 +112,13 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
      * Subtracts a number.
      *
      * @param amount the number to subtract; negative to add
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<CountStore> decrement(long amount) {
         return increment(Math.negateExact(amount));
     }
 
-    /**
-     * Cancels all increments and decrements that this replica has seen.
-     *
-     * @return the delta
-     */
+    /** Cancels all increments and decrements that this replica has seen. */
     public Causal<CountStore> reset() {
         return removeAll();
     }

@@ -40,11 +40,7 @@ public final class Tally implements Delta<Tally> {
         this.counts = counts;
     }
 
-    /**
-     * Returns the empty tally.
-     *
-     * @return the empty tally
-     */
+    /** Returns the empty tally. */
     public static Tally empty() {
         return EMPTY;
     }
@@ -52,9 +48,7 @@ public final class Tally implements Delta<Tally> {
     /**
      * Returns the tally of one replica.
      *
-     * @param replica the replica
      * @param count its total, 0 or more
-     * @return the tally
      */
     public static Tally of(ReplicaId replica, long count) {
         Objects.requireNonNull(replica, "replica");
@@ -92,7 +86,6 @@ public final class Tally implements Delta<Tally> {
     /**
      * Returns the total of a replica.
      *
-     * @param of the replica
      * @return its total, 0 if there is none
      */
     public long get(ReplicaId of) {
@@ -126,9 +119,7 @@ public final class Tally implements Delta<Tally> {
     /**
      * Returns this tally with the number of a replica raised.
      *
-     * @param of the replica
      * @param number its new number; ignored if the current one is higher
-     * @return the raised tally
      */
     public Tally with(ReplicaId of, long number) {
         if (number < 0) {
@@ -142,8 +133,6 @@ public final class Tally implements Delta<Tally> {
     /**
      * Returns this tally with what a replica has counted since an earlier one under another identity.
      *
-     * @param before the earlier tally
-     * @param old the replica
      * @param next its new identity, which does not occur here
      * @return a tally with the same sum
      */
@@ -178,11 +167,7 @@ public final class Tally implements Delta<Tally> {
         return counts().halves().stream().map(Tally::of).toList();
     }
 
-    /**
-     * Returns the format of tallies.
-     *
-     * @return the format
-     */
+    /** Returns the format of tallies. */
     public static WireFormat<Tally> format() {
         return FORMAT;
     }

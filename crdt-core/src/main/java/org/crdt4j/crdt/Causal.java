@@ -51,18 +51,12 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
         this.store = Objects.requireNonNull(store, "store");
     }
 
-    /**
-     * Creates a small delta without a store. The store is only created on demand, and the context follows from it.
-     */
+    /** Creates a small delta without a store. The store is only created on demand, and the context follows from it. */
     protected Causal() {
         store = null;
     }
 
-    /**
-     * Returns the dot store.
-     *
-     * @return the store
-     */
+    /** Returns the dot store. */
     public final S store() {
         S known = store;
         return known == null ? makeStore() : known;
@@ -77,11 +71,7 @@ public class Causal<S extends DotStore<S>> implements Delta<Causal<S>> {
         throw new IllegalStateException("a delta without a store");
     }
 
-    /**
-     * Returns the causal context.
-     *
-     * @return the context
-     */
+    /** Returns the causal context. */
     public final CausalContext context() {
         CausalContext known = context;
         if (known == null) {

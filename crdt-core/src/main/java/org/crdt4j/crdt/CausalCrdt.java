@@ -57,20 +57,12 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return replicaContext;
     }
 
-    /**
-     * Returns the store for immediate reading; the next edit may change it in place.
-     *
-     * @return the store
-     */
+    /** Returns the store for immediate reading; the next edit may change it in place. */
     protected final S store() {
         return store;
     }
 
-    /**
-     * Returns the owner token that permits editing the store in place.
-     *
-     * @return the owner
-     */
+    /** Returns the owner token that permits editing the store in place. */
     protected final Owner owner() {
         if (owner == null) {
             owner = new Owner(); // on demand, since not every store is edited in place
@@ -84,7 +76,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @param changed the new store
      * @param delta the store of the delta
      * @param context exactly the dots that the delta changes
-     * @return the delta
      */
     protected final Causal<S> commit(S changed, S delta, CausalContext context) {
         return commit(changed, new Causal<>(delta, context));
@@ -95,7 +86,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      *
      * @param changed the new store
      * @param delta the store of the delta, which determines the context, see {@link CausalContext#ofDelta}
-     * @return the delta
      */
     protected final Causal<S> commit(S changed, S delta) {
         return commit(changed, new Causal<>(delta));
@@ -106,7 +96,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      *
      * @param changed the new store
      * @param committed the delta
-     * @return the delta
      */
     protected final Causal<S> commit(S changed, Causal<S> committed) {
         if (changed
@@ -137,7 +126,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /**
      * Returns the context of a mutator: the dots that it supersedes or removes.
      *
-     * @param observed the store that the mutator supersedes
      * @return its dots, to which the mutator may add its own
      */
     protected static MutableCausalContext dotsOf(DotStore<?> observed) {
@@ -151,7 +139,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      *
      * @param after the new store, which has no other dot than that of the event
      * @param dot the event
-     * @return the delta
      */
     protected Causal<S> supersede(S after, Dot dot) {
         S before = store;
@@ -363,11 +350,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return new Causal<>(frozenStore(), replicaContext.context().snapshot());
     }
 
-    /**
-     * Returns whether the store is empty, including invisible entries such as tombstones.
-     *
-     * @return whether the store is empty
-     */
+    /** Returns whether the store is empty, including invisible entries such as tombstones. */
     public final boolean isEmpty() {
         return store.isEmpty();
     }
@@ -398,8 +381,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * Returns the store of a child to put back into this object's store. Later edits of the child do not change it.
      *
      * @param <Z> the kind of store
-     * @param child the child
-     * @return its store
      */
     protected static <Z extends DotStore<Z>> Z storeOf(CausalCrdt<Z, ?> child) {
         child.owner = null;
@@ -411,7 +392,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      *
      * @param <T> the child
      * @param child a live object over a part of this store
-     * @return the child
      */
     protected final <T extends CausalCrdt<?, ?>> T within(T child) {
         ((CausalCrdt<?, ?>) child).parent = this;
@@ -457,7 +437,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     /**
      * Returns the context of a removal: the removed dots, and a dot of its own if something remains.
      *
-     * @param before the store before
      * @param remainder the store after
      * @param removal the store of the delta
      * @return the context of the delta
@@ -480,7 +459,6 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      * @param present the store of this object
      * @param stable dots that every replica has seen, see {@link #compact(VersionVector)}
      * @param editor permits editing in place
-     * @return the smaller store
      */
     protected S compact(S present, VersionVector stable, Owner editor) {
         return present;

@@ -61,7 +61,6 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
      *
      * @param replicaContext the replica context, shared with the map
      * @param store the initial store
-     * @return the object
      */
     public T over(ReplicaContext replicaContext, S store) {
         return over.apply(replicaContext, store);
@@ -72,20 +71,12 @@ public final class CausalType<T extends CausalCrdt<S, C>, S extends DotStore<S>,
         return super.bottom();
     }
 
-    /**
-     * Returns the empty store.
-     *
-     * @return the bottom of the stores
-     */
+    /** Returns the empty store. */
     public S bottomStore() {
         return bottom().store();
     }
 
-    /**
-     * Returns the format of the store, without a context.
-     *
-     * @return the format
-     */
+    /** Returns the format of the store, without a context. */
     public WireFormat<S> storeFormat() {
         return storeFormat;
     }

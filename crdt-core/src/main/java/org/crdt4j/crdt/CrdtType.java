@@ -21,21 +21,12 @@ public interface CrdtType<T extends Crdt<D, C>, D extends Delta<D>, C> {
      * Creates an empty live object.
      *
      * @param replicaContext the identity, clock and context of its replica
-     * @return the object
      */
     T create(ReplicaContext replicaContext);
 
-    /**
-     * Returns the empty delta.
-     *
-     * @return the bottom
-     */
+    /** Returns the empty delta. */
     D bottom();
 
-    /**
-     * Returns the format of the deltas.
-     *
-     * @return the format
-     */
+    /** Returns the format of the deltas. */
     WireFormat<D> format();
 }

@@ -12,12 +12,7 @@ import java.util.List;
  */
 public interface Delta<D extends Delta<D>> {
 
-    /**
-     * Returns the least upper bound of both deltas.
-     *
-     * @param other the other delta
-     * @return the join
-     */
+    /** Returns the least upper bound of both deltas. */
     D join(D other);
 
     /**

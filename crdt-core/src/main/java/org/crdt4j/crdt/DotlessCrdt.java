@@ -27,11 +27,7 @@ public abstract class DotlessCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     /** Creates a live object without an observer. */
     protected DotlessCrdt() {}
 
-    /**
-     * Creates an empty object of this type, in which {@link #inOneDelta} joins the deltas of several mutators.
-     *
-     * @return the object
-     */
+    /** Creates an empty object of this type, in which {@link #inOneDelta} joins the deltas of several mutators. */
     protected abstract Crdt<D, ?> newEmpty();
 
     /**

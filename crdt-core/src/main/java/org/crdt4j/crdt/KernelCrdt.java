@@ -63,7 +63,6 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
     /**
      * Returns the latest event number of an origin in a causal kernel.
      *
-     * @param origin the replica
      * @return the number, 0 if there is none
      */
     protected final long latest(ReplicaId origin) {
@@ -85,7 +84,6 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
      * Returns the dots that an operation has to name.
      *
      * @param part a part of the kernel's store, or null if there is nothing
-     * @return its dots
      */
     protected static DotSet dotsIn(@Nullable DotStore<?> part) {
         if (part == null) {
@@ -116,8 +114,6 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
     /**
      * Returns the context of a causal delta: the dots that the operation names, and its own.
      *
-     * @param observed the dots that it names
-     * @param dot the dot of the operation
      * @return exactly these dots
      */
     protected static CausalContext contextOf(DotStore<?> observed, Dot dot) {

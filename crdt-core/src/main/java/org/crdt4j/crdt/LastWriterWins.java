@@ -53,7 +53,6 @@ public final class LastWriterWins {
     /**
      * Returns the winning value.
      *
-     * @param <V> the value
      * @param writes concurrent writes, or null for none
      * @return the value of the greatest write, empty if there is none or if it is a removal
      */
@@ -78,7 +77,6 @@ public final class LastWriterWins {
     /**
      * Returns what remains after one more write whose author has seen all the others.
      *
-     * @param <V> the value
      * @param before the earlier writes, or null for none
      * @param dot the new write's dot
      * @param write the new write
@@ -96,11 +94,8 @@ public final class LastWriterWins {
      * Returns the delta of a write: the dots that it replaced, and the write itself unless an earlier write wins. The delta never contains
      * that earlier write.
      *
-     * @param <V> the value
      * @param before the earlier writes, or null for none
      * @param after what remains after the write, see {@link #write}
-     * @param dot the write's dot
-     * @return the delta
      */
     public static <V> Causal<DotFun<Stamped<V>>> delta(
             @Nullable DotFun<Stamped<V>> before, DotFun<Stamped<V>> after, Dot dot) {
@@ -129,8 +124,6 @@ public final class LastWriterWins {
     /**
      * Returns the keys that can be dropped.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param present the writes of each key
      * @param stable dots that every replica has seen
      * @return the keys that can be dropped, see {@link #isForgettable}, with their writes
@@ -149,7 +142,6 @@ public final class LastWriterWins {
     /**
      * Returns the latest time of the writes of several keys.
      *
-     * @param <V> the values
      * @param gone the writes of each key
      * @return the greatest time, {@link HybridTimestamp#ZERO} if there is no write
      */
@@ -164,7 +156,6 @@ public final class LastWriterWins {
     /**
      * Returns what a join changed.
      *
-     * @param <V> the value
      * @param before the writes before, or null for none
      * @param after the writes after, or null for none
      * @return the change, null if the value is the same and no write was overruled
@@ -199,11 +190,9 @@ public final class LastWriterWins {
     /**
      * Returns what a local write changed.
      *
-     * @param <V> the value
      * @param before the writes before, or null for none
      * @param after the write that remains
      * @param written the written value; it is reported as overruled if it did not win
-     * @param dot the dot of the write
      * @return the change, null if nothing changed
      */
     public static <V> @Nullable RegisterChange<V> changeByWrite(
@@ -212,12 +201,7 @@ public final class LastWriterWins {
         return RegisterChange.between(value(before), value(after), lost ? List.of(written) : List.of());
     }
 
-    /**
-     * Returns the format of the writes.
-     *
-     * @param <V> the value
-     * @return the format
-     */
+    /** Returns the format of the writes. */
     public static <V> WireFormat<DotFun<Stamped<V>>> format() {
         return format(WireFormat.value());
     }
@@ -225,9 +209,7 @@ public final class LastWriterWins {
     /**
      * Returns the format of the writes.
      *
-     * @param <V> the value
      * @param value how the value is written
-     * @return the format
      */
     public static <V> WireFormat<DotFun<Stamped<V>>> format(WireFormat<V> value) {
         return WireFormat.dotFun(WireFormat.stamped(value));

@@ -60,7 +60,6 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         /**
          * Adds a key. If a key is added twice, the writes must be the same.
          *
-         * @param key the key
          * @param before the writes before, or null for none
          * @param after the writes after, or null for none
          */
@@ -94,7 +93,6 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Called for each key that a join has changed, before the change is reported.
      *
-     * @param key the key
      * @param after the current writes, or null for none
      */
     protected void joined(K key, @Nullable DotFun<Stamped<V>> after) {}
@@ -102,21 +100,15 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Called after a local write.
      *
-     * @param key the key
      * @param before the writes before, or null for none
      * @param after the write that remains
-     * @param dot the dot of the write
      * @param write what was written
      * @return the change to report, null if there is none or no observer
      */
     protected abstract @Nullable C written(
             K key, @Nullable DotFun<Stamped<V>> before, DotFun<Stamped<V>> after, Dot dot, Stamped<V> write);
 
-    /**
-     * Returns the number of keys whose newest write has a value.
-     *
-     * @return the number of present keys
-     */
+    /** Returns the number of keys whose newest write has a value. */
     protected final int present() {
         return TimedWrites.present(store());
     }
@@ -130,9 +122,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Writes a value with the present time.
      *
-     * @param key the key
      * @param value the value, null to remove
-     * @return the delta
      */
     protected final Causal<DotMap<K, DotFun<Stamped<V>>>> write(K key, @Nullable V value) {
         Objects.requireNonNull(key, "key");
@@ -149,10 +139,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Writes a value with a given time.
      *
-     * @param key the key
-     * @param time the time
      * @param value the value, null to remove
-     * @return the delta
      * @throws IllegalArgumentException if the key is unknown and the time is not later than that of the compacted removals
      */
     protected final Causal<DotMap<K, DotFun<Stamped<V>>>> write(K key, HybridTimestamp time, @Nullable V value) {
@@ -187,8 +174,6 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     /**
      * Refuses the time of a write that can no longer be ordered against compacted removals.
      *
-     * @param key the key to write
-     * @param time the time of the write
      * @throws IllegalArgumentException if the key is unknown and the time is not later than that of the compacted removals
      */
     public final void checkOrder(K key, HybridTimestamp time) {
@@ -198,11 +183,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         }
     }
 
-    /**
-     * Removes every present key, all with the same time.
-     *
-     * @return the delta
-     */
+    /** Removes every present key, all with the same time. */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> clear() {
         List<K> keys = new ArrayList<>();
         List<DotFun<Stamped<V>>> removed = new ArrayList<>();
@@ -223,7 +204,6 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
      * Removes the writes of a key that this replica has seen. Unlike writing a removal with the present time, this keeps concurrent writes
      * that have not arrived here.
      *
-     * @param key the key
      * @return the delta, empty if the key is unknown
      */
     protected final Causal<DotMap<K, DotFun<Stamped<V>>>> removeSeen(K key) {

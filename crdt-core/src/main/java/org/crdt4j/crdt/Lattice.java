@@ -14,16 +14,10 @@ import java.util.Set;
  * <p>{@link LatticeVariable#type} turns a lattice into a replicated type. In your own implementation, {@code join} must be associative,
  * commutative and idempotent, joining {@code bottom} must change nothing, and {@code equals} must compare values; the laws of the testkit
  * check this.
- *
- * @param <V> the values
  */
 public interface Lattice<V> {
 
-    /**
-     * Returns the least value.
-     *
-     * @return the least value
-     */
+    /** Returns the least value. */
     V bottom();
 
     /**
@@ -38,18 +32,13 @@ public interface Lattice<V> {
     /**
      * Divides a value into smaller ones whose join is this one, so that a large value can be sent and stored in parts.
      *
-     * @param value the value
      * @return two smaller values; an empty list if the value cannot be divided, which is the default
      */
     default List<V> halves(V value) {
         return List.of();
     }
 
-    /**
-     * Returns the format of the values.
-     *
-     * @return the format
-     */
+    /** Returns the format of the values. */
     WireFormat<V> format();
 
     /**
@@ -58,8 +47,6 @@ public interface Lattice<V> {
      * @param <A> the first values
      * @param <B> the second values
      * @param first the first half
-     * @param second the second half
-     * @return the product
      */
     static <A, B> Lattice<Both<A, B>> product(Lattice<A> first, Lattice<B> second) {
         return new ProductLattice<>(first, second);
@@ -72,8 +59,6 @@ public interface Lattice<V> {
      *
      * @param <A> the leading values, for instance a version
      * @param <B> the values that they override
-     * @param leading the lattice of the leading half
-     * @param led the lattice of the second half
      * @return the lexicographic product
      */
     static <A, B> Lattice<Both<A, B>> lexicographic(Lattice<A> leading, Lattice<B> led) {
@@ -85,8 +70,6 @@ public interface Lattice<V> {
      *
      * @param <K> the keys; they need {@code equals} and {@code hashCode} and must be immutable
      * @param <V> the values of the keys
-     * @param values the lattice of the values
-     * @return the lattice of maps
      */
     static <K, V> Lattice<Map<K, V>> mapOf(Lattice<V> values) {
         return new MapLattice<>(values);
@@ -149,8 +132,6 @@ public interface Lattice<V> {
      *
      * @param <A> the first
      * @param <B> the second
-     * @param first the first
-     * @param second the second
      */
     record Both<A, B>(A first, B second) {}
 }

@@ -40,7 +40,6 @@ public abstract class LatticeCrdt<D extends Delta<D>, C> implements Crdt<D, C> {
     /**
      * Joins the delta of a local mutator into the state.
      *
-     * @param delta the delta
      * @return the same delta, even if this replica already had all of it: others may not have it
      */
     protected final D commit(D delta) {

@@ -6,7 +6,6 @@ import java.util.List;
 /**
  * A value of a lattice as a delta.
  *
- * @param <V> the values
  * @param value the value
  * @param lattice how values join
  */
@@ -49,9 +48,7 @@ public record LatticeValue<V>(V value, Lattice<V> lattice) implements Delta<Latt
     /**
      * Returns the format of such deltas.
      *
-     * @param <V> the values
      * @param lattice how values join
-     * @return the format
      */
     public static <V> WireFormat<LatticeValue<V>> format(Lattice<V> lattice) {
         return WireFormat.of(lattice.format(), LatticeValue::value, value -> new LatticeValue<>(value, lattice));

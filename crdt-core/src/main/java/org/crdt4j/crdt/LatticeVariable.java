@@ -26,7 +26,6 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
     /**
      * Returns a type of variables over a lattice.
      *
-     * @param <V> the values
      * @param name its name in messages and files, the same at all replicas
      * @param lattice how values join
      * @return the type descriptor
@@ -43,12 +42,7 @@ public final class LatticeVariable<V> extends LatticeCrdt<LatticeValue<V>, Value
         return state().value();
     }
 
-    /**
-     * Joins a value into the variable.
-     *
-     * @param value the value to join
-     * @return the delta
-     */
+    /** Joins a value into the variable. */
     public LatticeValue<V> update(V value) {
         return commit(new LatticeValue<>(Objects.requireNonNull(value, "value"), lattice));
     }

@@ -7,16 +7,11 @@ import java.util.Objects;
 /**
  * The change of a list.
  *
- * @param <E> the elements
  * @param splices the changes, to be applied in sequence from left to right
  */
 public record ListChange<E>(List<Splice<E>> splices) {
 
-    /**
-     * Copies the list.
-     *
-     * @param splices the changes, to be applied in sequence from left to right
-     */
+    /** Copies the list. */
     public ListChange {
         splices = List.copyOf(splices);
     }
@@ -24,20 +19,13 @@ public record ListChange<E>(List<Splice<E>> splices) {
     /**
      * Replaces a range of elements.
      *
-     * @param <E> the elements
      * @param index the start, in the list that results from the preceding splices
      * @param removed the number of elements to remove
      * @param inserted the elements to insert in their place
      */
     public record Splice<E>(int index, int removed, List<E> inserted) {
 
-        /**
-         * Copies the list.
-         *
-         * @param index the start, in the list that results from the preceding splices
-         * @param removed the number of elements to remove
-         * @param inserted the elements to insert in their place
-         */
+        /** Copies the list. */
         public Splice {
             Objects.checkIndex(index, Integer.MAX_VALUE);
             Objects.checkIndex(removed, Integer.MAX_VALUE);

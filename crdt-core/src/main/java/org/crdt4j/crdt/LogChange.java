@@ -18,12 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogChange<E>(List<Placed<E>> removed, List<Placed<E>> inserted) {
 
-    /**
-     * Copies both lists.
-     *
-     * @param removed the removed entries with their positions in the list before, ascending
-     * @param inserted the inserted entries with their positions in the list after, ascending
-     */
+    /** Copies both lists. */
     public LogChange {
         removed = List.copyOf(removed);
         inserted = List.copyOf(inserted);
@@ -38,12 +33,7 @@ public record LogChange<E>(List<Placed<E>> removed, List<Placed<E>> inserted) {
      */
     public record Placed<E>(int position, LogEntry<E> entry) {
 
-        /**
-         * Checks the position and refuses null.
-         *
-         * @param position the index in the list, from 0
-         * @param entry the entry
-         */
+        /** Checks the position and refuses null. */
         public Placed {
             Objects.checkIndex(position, Integer.MAX_VALUE);
             Objects.requireNonNull(entry, "entry");

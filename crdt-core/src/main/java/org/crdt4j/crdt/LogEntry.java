@@ -17,14 +17,7 @@ import org.crdt4j.causality.HybridTimestamp;
  */
 public record LogEntry<E>(Dot dot, HybridTimestamp time, E item, DotSet parents) implements Comparable<LogEntry<E>> {
 
-    /**
-     * Refuses null.
-     *
-     * @param dot the unique name of the event
-     * @param time the time of the event
-     * @param item the logged item; it must be immutable
-     * @param parents the events that have to precede it, except those that were removed
-     */
+    /** Refuses null. */
     public LogEntry {
         Objects.requireNonNull(dot, "dot");
         Objects.requireNonNull(time, "time");

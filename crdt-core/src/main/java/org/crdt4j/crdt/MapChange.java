@@ -16,13 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MapChange<K, C>(Map<K, C> added, Map<K, C> updated, Map<K, C> removed) {
 
-    /**
-     * Copies the maps.
-     *
-     * @param added keys that were added
-     * @param updated keys that were present before and after, with another value
-     * @param removed keys that were removed
-     */
+    /** Copies the maps. */
     public MapChange {
         added = Map.copyOf(added);
         updated = Map.copyOf(updated);
@@ -56,10 +50,8 @@ public record MapChange<K, C>(Map<K, C> added, Map<K, C> updated, Map<K, C> remo
         /**
          * Adds the change of a key, at most one for each key. Ignores a key that is absent before and after.
          *
-         * @param key the key
          * @param was whether it was present before
          * @param is whether it is present now
-         * @param change its change
          */
         public void put(K key, boolean was, boolean is, C change) {
             if (was || is) {

@@ -63,7 +63,6 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
     /**
      * Joins the state of another replica. The operations contained in that state must not be delivered here afterwards.
      *
-     * @param state the state of another replica
      * @return whether this object changed
      */
     boolean join(S state);
@@ -86,7 +85,6 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
      * Returns the approximate size of an operation. A replica keeps the latest operations for its peers, and uses this to limit their
      * memory. Override it if operations can be large.
      *
-     * @param operation an operation
      * @return its size in bytes, the same at each call; 0 unless this method is overridden
      */
     default int sizeOf(O operation) {

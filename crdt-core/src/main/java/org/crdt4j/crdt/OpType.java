@@ -36,7 +36,6 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> exte
      * Creates a type whose states are those of a state-based type, see {@link KernelCrdt}.
      *
      * @param name its name in messages and files; it never changes
-     * @param kernel the state-based type
      * @param factory creates a live object without any operation
      * @param format how its operations are written
      */
@@ -44,20 +43,12 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> exte
         this(name, kernel.bottom(), factory, format, kernel.format());
     }
 
-    /**
-     * Creates a live object without any operation.
-     *
-     * @return the object
-     */
+    /** Creates a live object without any operation. */
     public T create() {
         return factory.get();
     }
 
-    /**
-     * Returns the format of the states.
-     *
-     * @return the format
-     */
+    /** Returns the format of the states. */
     public WireFormat<S> stateFormat() {
         return stateFormat;
     }

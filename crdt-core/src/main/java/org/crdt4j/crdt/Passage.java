@@ -13,12 +13,7 @@ import java.util.TreeMap;
  */
 public record Passage(String text, Map<String, Object> marks) {
 
-    /**
-     * Copies the map.
-     *
-     * @param text the characters
-     * @param marks the values of the marks by name
-     */
+    /** Copies the map. */
     public Passage {
         Objects.requireNonNull(text, "text");
         marks = Map.copyOf(marks);

@@ -8,20 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The change of a last-writer-wins register.
  *
- * @param <V> the value
  * @param before the value before, empty if there was none
  * @param after the value after, empty if there is none
  * @param overruled values that lost to a concurrent write: received writes that lost, or the value before
  */
 public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> overruled) {
 
-    /**
-     * Copies the list.
-     *
-     * @param before the value before, empty if there was none
-     * @param after the value after, empty if there is none
-     * @param overruled values that lost to a concurrent write: received writes that lost, or the value before
-     */
+    /** Copies the list. */
     public RegisterChange {
         overruled = List.copyOf(overruled);
     }
@@ -29,7 +22,6 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
     /**
      * Returns the change from one value to another, if there is anything to report.
      *
-     * @param <V> the value
      * @param before the value before, empty if there was none
      * @param after the value after, empty if there is none
      * @param overruled values that lost to a concurrent write
@@ -39,12 +31,7 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
         return before.equals(after) && overruled.isEmpty() ? null : new RegisterChange<>(before, after, overruled);
     }
 
-    /**
-     * Collects the changed registers of a map into one report.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     */
+    /** Collects the changed registers of a map into one report. */
     public static final class Collector<K, V> {
 
         private final MapChange.Collector<K, RegisterChange<V>> changes = new MapChange.Collector<>();
@@ -56,7 +43,6 @@ public record RegisterChange<V>(Optional<V> before, Optional<V> after, List<V> o
          * Adds a change, at most one for each key. Ignores a key that is absent before and after: a put that lost to a removal does not
          * change the map.
          *
-         * @param key the key
          * @param change the change, or null if there is none
          */
         public void put(K key, @Nullable RegisterChange<V> change) {

@@ -25,12 +25,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
 
     private static final RemoveWins NOTHING = new RemoveWins(DotSet.empty(), DotSet.empty());
 
-    /**
-     * Refuses null.
-     *
-     * @param adds a dot for each add that is not superseded
-     * @param removes a dot for each remove that is not superseded
-     */
+    /** Refuses null. */
     public RemoveWins {
         Objects.requireNonNull(adds, "adds");
         Objects.requireNonNull(removes, "removes");
@@ -45,22 +40,12 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
         return NOTHING;
     }
 
-    /**
-     * Returns the store of an element with a single add.
-     *
-     * @param dot the dot of the add
-     * @return the store
-     */
+    /** Returns the store of an element with a single add. */
     public static RemoveWins added(Dot dot) {
         return new RemoveWins(DotSet.of(dot), DotSet.empty());
     }
 
-    /**
-     * Returns the store of an element with a single remove.
-     *
-     * @param dot the dot of the remove
-     * @return the store
-     */
+    /** Returns the store of an element with a single remove. */
     public static RemoveWins removed(Dot dot) {
         return new RemoveWins(DotSet.empty(), DotSet.of(dot));
     }
@@ -120,11 +105,7 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
         return added(events.next());
     }
 
-    /**
-     * Returns the format of the stores.
-     *
-     * @return the format
-     */
+    /** Returns the format of the stores. */
     public static WireFormat<RemoveWins> format() {
         WireFormat<DotSet> dots = WireFormat.dotSet();
         return new WireFormat<>() {

@@ -13,12 +13,7 @@ import java.util.Objects;
  */
 public record RichTextChange(TextChange text, List<Marked> marked) {
 
-    /**
-     * Copies the list.
-     *
-     * @param text the changes of the text, to be applied first; inserted text has no marks yet
-     * @param marked the parts whose marks changed, from left to right
-     */
+    /** Copies the list. */
     public RichTextChange {
         Objects.requireNonNull(text, "text");
         marked = List.copyOf(marked);
@@ -33,13 +28,7 @@ public record RichTextChange(TextChange text, List<Marked> marked) {
      */
     public record Marked(int start, int end, Map<String, Object> marks) {
 
-        /**
-         * Copies the map.
-         *
-         * @param start the start, in UTF-16 units
-         * @param end the end, exclusive
-         * @param marks all current marks of the part: their values by name
-         */
+        /** Copies the map. */
         public Marked {
             Objects.checkFromToIndex(start, end, Integer.MAX_VALUE);
             marks = Map.copyOf(marks);

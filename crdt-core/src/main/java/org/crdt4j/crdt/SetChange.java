@@ -10,28 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The change of a set.
  *
- * @param <E> the elements
  * @param added elements that were added
  * @param removed elements that were removed
  */
 public record SetChange<E>(Set<E> added, Set<E> removed) {
 
-    /**
-     * Copies both sets.
-     *
-     * @param added elements that were added
-     * @param removed elements that were removed
-     */
+    /** Copies both sets. */
     public SetChange {
         added = Set.copyOf(added);
         removed = Set.copyOf(removed);
     }
 
-    /**
-     * Collects the elements that a join changes into one report.
-     *
-     * @param <E> the elements
-     */
+    /** Collects the elements that a join changes into one report. */
     public static final class Collector<E> implements DotMap.Observer<E, DotSet> {
 
         private final Set<E> added = new HashSet<>();
@@ -48,7 +38,6 @@ public record SetChange<E>(Set<E> added, Set<E> removed) {
         /**
          * Adds an element if its presence changed.
          *
-         * @param element the element
          * @param was whether it was present before
          * @param is whether it is present now
          */

@@ -22,7 +22,6 @@ public record Tagged<O>(O operation, Dot dot, VersionVector dependencies, Hybrid
      *
      * @param <O> the operation
      * @param operation how the operation is written
-     * @return the format
      */
     public static <O> WireFormat<Tagged<O>> format(WireFormat<O> operation) {
         WireFormat<VersionVector> vector = WireFormat.versionVector();

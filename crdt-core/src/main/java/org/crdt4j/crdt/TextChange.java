@@ -11,11 +11,7 @@ import java.util.Objects;
  */
 public record TextChange(List<Splice> splices) {
 
-    /**
-     * Copies the list.
-     *
-     * @param splices the changes, to be applied in sequence from left to right
-     */
+    /** Copies the list. */
     public TextChange {
         splices = List.copyOf(splices);
     }
@@ -29,13 +25,7 @@ public record TextChange(List<Splice> splices) {
      */
     public record Splice(int index, int removed, String inserted) {
 
-        /**
-         * Checks the numbers and refuses null.
-         *
-         * @param index the start in UTF-16 units, in the text that results from the preceding splices
-         * @param removed the number of units to remove
-         * @param inserted the text to insert in their place
-         */
+        /** Checks the numbers and refuses null. */
         public Splice {
             Objects.checkIndex(index, Integer.MAX_VALUE);
             Objects.checkIndex(removed, Integer.MAX_VALUE);

@@ -30,20 +30,12 @@ public abstract sealed class TypeDescriptor<S extends Delta<S>, M> permits Causa
         return name;
     }
 
-    /**
-     * Returns the state of an empty object.
-     *
-     * @return the bottom
-     */
+    /** Returns the state of an empty object. */
     public S bottom() {
         return bottom;
     }
 
-    /**
-     * Returns the format of the deltas of a state-based type, or of the operations of an operation-based one.
-     *
-     * @return the format
-     */
+    /** Returns the format of the deltas of a state-based type, or of the operations of an operation-based one. */
     public WireFormat<M> format() {
         return format;
     }

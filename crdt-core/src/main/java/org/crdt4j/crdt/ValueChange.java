@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The change of a value.
  *
- * @param <V> the value
  * @param before the value before
  * @param after the value after
  */
@@ -15,7 +14,6 @@ public record ValueChange<V>(V before, V after) {
     /**
      * Returns the change from one value to another, if they differ.
      *
-     * @param <V> the value
      * @param before the value before
      * @param after the value after
      * @return the change, null if the values are equal

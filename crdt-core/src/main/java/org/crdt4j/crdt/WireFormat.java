@@ -31,7 +31,6 @@ public interface WireFormat<T> {
     /**
      * Writes a value.
      *
-     * @param value the value
      * @param out the message to write to
      */
     void write(T value, WireOutput out);
@@ -40,7 +39,6 @@ public interface WireFormat<T> {
      * Reads a value.
      *
      * @param in the message to read from
-     * @return the value
      * @throws org.crdt4j.error.CrdtException if the input is not valid
      */
     T read(WireInput in);
@@ -53,7 +51,6 @@ public interface WireFormat<T> {
      * @param part the format of what is written
      * @param partOf returns what is written for a value
      * @param constructor creates a value from what was read; refuses invalid data with {@link WireInput#corrupt}
-     * @return the format
      */
     static <T, A> WireFormat<T> of(WireFormat<A> part, Function<T, A> partOf, Function<A, T> constructor) {
         return new WireFormat<>() {
@@ -77,10 +74,7 @@ public interface WireFormat<T> {
      * @param <B> the second part
      * @param first the format of the first part
      * @param firstOf returns the first part of a value
-     * @param second the format of the second part
-     * @param secondOf returns the second part of a value
      * @param constructor creates a value from its parts; refuses invalid ones with {@link WireInput#corrupt}
-     * @return the format
      */
     static <T, A, B> WireFormat<T> of(
             WireFormat<A> first,
@@ -106,7 +100,6 @@ public interface WireFormat<T> {
      * Returns the format of application values of registered classes.
      *
      * @param <V> the static type of the values
-     * @return the format
      */
     @SuppressWarnings("unchecked")
     static <V> WireFormat<V> value() {
@@ -165,11 +158,7 @@ public interface WireFormat<T> {
         };
     }
 
-    /**
-     * Returns the format of timestamps.
-     *
-     * @return the format
-     */
+    /** Returns the format of timestamps. */
     static WireFormat<HybridTimestamp> timestamp() {
         return new WireFormat<>() {
             @Override
@@ -187,9 +176,7 @@ public interface WireFormat<T> {
     /**
      * Returns the format of optional values.
      *
-     * @param <V> the values
      * @param format how a value is written
-     * @return the format
      */
     static <V> WireFormat<Optional<V>> optional(WireFormat<V> format) {
         return new WireFormat<>() {
@@ -206,12 +193,7 @@ public interface WireFormat<T> {
         };
     }
 
-    /**
-     * Returns the format of plain sets of application values, written in the order of their bytes.
-     *
-     * @param <E> the elements
-     * @return the format
-     */
+    /** Returns the format of plain sets of application values, written in the order of their bytes. */
     static <E> WireFormat<Set<E>> set() {
         return KeyedFormat.set();
     }
@@ -222,17 +204,12 @@ public interface WireFormat<T> {
      * @param <K> the keys, application values
      * @param <V> the values
      * @param values how a value is written
-     * @return the format
      */
     static <K, V> WireFormat<Map<K, V>> map(WireFormat<V> values) {
         return KeyedFormat.map(values);
     }
 
-    /**
-     * Returns the format of version vectors.
-     *
-     * @return the format
-     */
+    /** Returns the format of version vectors. */
     static WireFormat<VersionVector> versionVector() {
         return new WireFormat<>() {
             @Override
@@ -262,11 +239,7 @@ public interface WireFormat<T> {
         };
     }
 
-    /**
-     * Returns the format of causal contexts, written as intervals.
-     *
-     * @return the format
-     */
+    /** Returns the format of causal contexts, written as intervals. */
     static WireFormat<CausalContext> context() {
         return ContextFormat.INSTANCE;
     }
@@ -276,17 +249,12 @@ public interface WireFormat<T> {
      *
      * @param <S> the kind of store
      * @param store how the store is written
-     * @return the format
      */
     static <S extends DotStore<S>> WireFormat<Causal<S>> causal(WireFormat<S> store) {
         return new CausalFormat<>(store);
     }
 
-    /**
-     * Returns the format of dot sets.
-     *
-     * @return the format
-     */
+    /** Returns the format of dot sets. */
     static WireFormat<DotSet> dotSet() {
         return new WireFormat<>() {
             @Override
@@ -317,9 +285,7 @@ public interface WireFormat<T> {
     /**
      * Returns the format of values by dot.
      *
-     * @param <V> the values
      * @param value how a value is written
-     * @return the format
      */
     static <V> WireFormat<DotFun<V>> dotFun(WireFormat<V> value) {
         return new WireFormat<>() {
@@ -351,12 +317,7 @@ public interface WireFormat<T> {
         };
     }
 
-    /**
-     * Returns the format of written values with their time; an absent value is a removal.
-     *
-     * @param <V> the values
-     * @return the format
-     */
+    /** Returns the format of written values with their time; an absent value is a removal. */
     static <V> WireFormat<Stamped<V>> stamped() {
         return stamped(value());
     }
@@ -364,9 +325,7 @@ public interface WireFormat<T> {
     /**
      * Returns the format of written values with their time; an absent value is a removal.
      *
-     * @param <V> the values
      * @param format how a value is written
-     * @return the format
      */
     static <V> WireFormat<Stamped<V>> stamped(WireFormat<V> format) {
         return new WireFormat<>() {
@@ -394,7 +353,6 @@ public interface WireFormat<T> {
      * @param <K> the keys
      * @param <S> the store of a key
      * @param store how a key's store is written
-     * @return the format
      */
     static <K, S extends DotStore<S>> WireFormat<DotMap<K, S>> dotMap(WireFormat<S> store) {
         return new DotMapFormat<>(new DotMapFormat.OneByOne<>(store));
@@ -402,9 +360,6 @@ public interface WireFormat<T> {
 
     /**
      * Returns the format of a map with a dot set for each key. Consecutive dots of consecutive keys take hardly any space.
-     *
-     * @param <K> the keys
-     * @return the format
      */
     static <K> WireFormat<DotMap<K, DotSet>> dotSetMap() {
         return new DotMapFormat<>(new DotRuns());

@@ -11,18 +11,10 @@ import org.crdt4j.error.CorruptDataException;
  */
 public interface WireInput {
 
-    /**
-     * Reads a non-negative number.
-     *
-     * @return the number
-     */
+    /** Reads a non-negative number. */
     long readCount();
 
-    /**
-     * Reads a positive number.
-     *
-     * @return the number
-     */
+    /** Reads a positive number. */
     default long readPositive() {
         long number = readCount();
         if (number == 0) {
@@ -51,18 +43,10 @@ public interface WireInput {
      */
     int readSize();
 
-    /**
-     * Reads a signed number.
-     *
-     * @return the number
-     */
+    /** Reads a signed number. */
     long readSigned();
 
-    /**
-     * Reads a replica identity.
-     *
-     * @return the identity
-     */
+    /** Reads a replica identity. */
     ReplicaId readReplica();
 
     /**
@@ -78,7 +62,6 @@ public interface WireInput {
          *
          * @param origin the replica that created the event
          * @param counter the number of the event, from 1
-         * @return the result
          */
         T read(ReplicaId origin, long counter);
     }
@@ -99,18 +82,12 @@ public interface WireInput {
      */
     HybridTimestamp readTimestamp();
 
-    /**
-     * Reads an application value.
-     *
-     * @return the value
-     */
+    /** Reads an application value. */
     Object readValue();
 
     /**
      * Reads an application value that a join compares, so that every component matters. If the local version of its class lacks a
      * component, the value is refused instead of being read in part.
-     *
-     * @return the value
      */
     default Object readCompared() {
         return readValue();

@@ -48,17 +48,12 @@ public interface WireOutput {
      */
     void writeDot(ReplicaId origin, long counter);
 
-    /**
-     * Writes a timestamp; it takes few bytes if it is close to the last one written.
-     *
-     * @param time the time
-     */
+    /** Writes a timestamp; it takes few bytes if it is close to the last one written. */
     void writeTimestamp(HybridTimestamp time);
 
     /**
      * Writes an application value.
      *
-     * @param value the value
      * @throws IllegalArgumentException if its class is not registered
      */
     void writeValue(Object value);
@@ -66,7 +61,6 @@ public interface WireOutput {
     /**
      * Writes an application value that a join compares; {@link WireInput#readCompared} reads it.
      *
-     * @param value the value
      * @throws IllegalArgumentException if its class is not registered
      */
     default void writeCompared(Object value) {
@@ -85,14 +79,9 @@ public interface WireOutput {
      * Returns the bytes that {@link #writeKey} would write, which give a deterministic order to keys that have no other.
      *
      * @param key the value
-     * @return its bytes
      */
     byte[] keyBytes(Object key);
 
-    /**
-     * Writes a byte array with its length, for a message within a message.
-     *
-     * @param content the bytes
-     */
+    /** Writes a byte array with its length, for a message within a message. */
     void writeBytes(byte[] content);
 }

@@ -66,11 +66,7 @@ public final class Document
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<Document, DotMap<Field, KeyStore<FieldStore>>, MapChange<Path, Optional<Object>>> type() {
         return TYPE;
     }
@@ -79,7 +75,6 @@ public final class Document
      * Returns a place in this document, to read and change the fields there. The place may be empty.
      *
      * @param names the names of the nested documents on the path, followed by the name of the field
-     * @return the place
      * @throws IllegalArgumentException if there is no name, if one is empty, or if there are more than {@link #MAX_DEPTH}
      */
     public Place at(String... names) {
@@ -180,9 +175,7 @@ public final class Document
      * Reads a record, changes it, and writes the differences.
      *
      * @param <R> the record
-     * @param type its class
      * @param change returns the new record for the current one
-     * @return the delta
      * @throws IllegalArgumentException like {@link #write(Record)}
      * @throws ArithmeticException like {@link #write(Record)}
      */

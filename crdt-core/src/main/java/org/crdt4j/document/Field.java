@@ -18,8 +18,6 @@ public record Field(String name, Kind kind) implements Comparable<Field> {
     /**
      * Refuses null and an empty name.
      *
-     * @param name the name, which must not be empty
-     * @param kind the kind
      * @throws IllegalArgumentException if the name is empty
      */
     public Field {

@@ -22,12 +22,7 @@ import org.crdt4j.crdt.WireFormat;
 @InternalApi
 public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<FieldStore> {
 
-    /**
-     * Creates a store.
-     *
-     * @param kind the kind of the field
-     * @param content the store of the type that belongs to the kind
-     */
+    /** Creates a store. */
     public FieldStore {
         Objects.requireNonNull(kind, "kind");
         Objects.requireNonNull(content, "content");

@@ -11,10 +11,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface MergeAs {
 
-    /**
-     * Returns the kind of the field.
-     *
-     * @return the kind
-     */
+    /** Returns the kind of the field. */
     Kind value();
 }

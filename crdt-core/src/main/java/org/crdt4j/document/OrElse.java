@@ -11,10 +11,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface OrElse {
 
-    /**
-     * Returns the default, in the form that {@code valueOf} of the component's class accepts.
-     *
-     * @return the default
-     */
+    /** Returns the default, in the form that {@code valueOf} of the component's class accepts. */
     String value();
 }

@@ -15,8 +15,6 @@ public record Path(List<String> names, Kind kind) {
     /**
      * Copies the names.
      *
-     * @param names the names, at least one
-     * @param kind the kind of the field
      * @throws IllegalArgumentException if there is no name
      */
     public Path {
@@ -31,7 +29,6 @@ public record Path(List<String> names, Kind kind) {
      *
      * @param kind the kind of the field
      * @param names the names, at least one
-     * @return the path
      */
     public static Path of(Kind kind, String... names) {
         return new Path(List.of(names), kind);

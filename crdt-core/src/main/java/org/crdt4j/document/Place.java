@@ -51,7 +51,6 @@ public final class Place {
      * Returns a place within this one.
      *
      * @param below the further names on the path
-     * @return the place
      * @throws IllegalArgumentException like {@link Document#at}
      */
     public Place at(String... below) {
@@ -180,12 +179,7 @@ public final class Place {
         return document.readAt(names, Kind.RICH_TEXT, RichText::value).orElse(List.of());
     }
 
-    /**
-     * Assigns a value to the register; among concurrent assignments the newest wins.
-     *
-     * @param value the value
-     * @return the delta
-     */
+    /** Assigns a value to the register; among concurrent assignments the newest wins. */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assign(Object value) {
         Objects.requireNonNull(value, "value");
         return document.updateAt(
@@ -194,9 +188,6 @@ public final class Place {
 
     /**
      * Assigns a value to the multi-value register, which replaces all values seen here; concurrent assignments are all kept.
-     *
-     * @param value the value
-     * @return the delta
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> assignMultiValue(Object value) {
         Objects.requireNonNull(value, "value");
@@ -208,19 +199,13 @@ public final class Place {
      * Adds a number to the counter.
      *
      * @param amount the number to add; negative to subtract
-     * @return the delta
      * @throws ArithmeticException if this replica's running total would not fit into a {@code long}; the counter is then unchanged
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> increment(long amount) {
         return document.updateAt(names, Kind.COUNTER, (ResettableCounter counter) -> counter.increment(amount));
     }
 
-    /**
-     * Adds an element to the set.
-     *
-     * @param element the element
-     * @return the delta
-     */
+    /** Adds an element to the set. */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> add(Object element) {
         Objects.requireNonNull(element, "element");
         return document.updateAt(names, Kind.SET, (AddWinsSet<Object> set) -> set.add(element));
@@ -229,7 +214,6 @@ public final class Place {
     /**
      * Removes an element from the set and cancels the adds that this replica has seen. The set stays, even if it is then empty.
      *
-     * @param element the element
      * @return the delta, empty if the element is absent
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> remove(Object element) {
@@ -239,8 +223,6 @@ public final class Place {
 
     /**
      * Turns the flag on. Enabling a flag that is already on is an event too: the flag then stays on in spite of a concurrent disable.
-     *
-     * @return the delta
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> enable() {
         return document.updateAt(names, Kind.FLAG, EnableWinsFlag::enable);
@@ -313,7 +295,6 @@ public final class Place {
     /**
      * Removes only the field of one kind.
      *
-     * @param kind the kind
      * @return the delta, empty if there is no such field
      */
     public Causal<DotMap<Field, KeyStore<FieldStore>>> removeOnly(Kind kind) {

@@ -106,8 +106,6 @@ public final class Policy<R extends Record> {
      * Returns the policy defined by the annotations of a record.
      *
      * @param <R> the record
-     * @param type its class
-     * @return the policy
      * @throws IllegalArgumentException if the class of a component does not fit its kind, if a default does not fit its component, or if
      * the record's module does not open its package
      */
@@ -125,8 +123,6 @@ public final class Policy<R extends Record> {
      * Returns this policy with another kind for a component.
      *
      * @param component the name of the component
-     * @param kind the kind
-     * @return the policy
      * @throws IllegalArgumentException if there is no such component, or if its class does not fit the kind
      */
     public Policy<R> field(String component, Kind kind) {
@@ -147,7 +143,6 @@ public final class Policy<R extends Record> {
      *
      * @param component the name of a component that is a register and not an {@code Optional}
      * @param value the value of the component while its field is absent
-     * @return the policy
      * @throws IllegalArgumentException if there is no such component, or if the value does not fit its class
      */
     public Policy<R> orElse(String component, Object value) {
@@ -159,7 +154,6 @@ public final class Policy<R extends Record> {
      *
      * @param component the name of the component
      * @param policy maps the components of the nested record to fields
-     * @return the policy
      * @throws IllegalArgumentException if there is no such component, or if it has another record class
      */
     public Policy<R> nested(String component, Policy<?> policy) {

@@ -41,11 +41,7 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<DisableWinsFlag, RemoveWins, ValueChange<Boolean>> type() {
         return TYPE;
     }
@@ -71,11 +67,7 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
         return !isEnabled();
     }
 
-    /**
-     * Turns the flag on; a concurrent disable wins against this.
-     *
-     * @return the delta
-     */
+    /** Turns the flag on; a concurrent disable wins against this. */
     public Causal<RemoveWins> enable() {
         Dot dot = replicaContext().nextDot();
         return supersede(RemoveWins.added(dot), dot);
@@ -83,8 +75,6 @@ public final class DisableWinsFlag extends CausalCrdt<RemoveWins, ValueChange<Bo
 
     /**
      * Turns the flag off. Disabling a flag that is already off is an event too: the flag then stays off in spite of a concurrent enable.
-     *
-     * @return the delta
      */
     public Causal<RemoveWins> disable() {
         Dot dot = replicaContext().nextDot();

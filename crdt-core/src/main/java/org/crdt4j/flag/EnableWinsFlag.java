@@ -43,11 +43,7 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<EnableWinsFlag, DotSet, ValueChange<Boolean>> type() {
         return TYPE;
     }
@@ -69,8 +65,6 @@ public final class EnableWinsFlag extends CausalCrdt<DotSet, ValueChange<Boolean
 
     /**
      * Turns the flag on. Enabling a flag that is already on is an event too: the flag then stays on in spite of a concurrent disable.
-     *
-     * @return the delta
      */
     public Causal<DotSet> enable() {
         Dot dot = replicaContext().nextDot();

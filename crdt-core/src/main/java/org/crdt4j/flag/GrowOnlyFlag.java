@@ -35,11 +35,7 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
         Objects.requireNonNull(replicaContext, "replicaContext");
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static LatticeType<GrowOnlyFlag, State, ValueChange<Boolean>> type() {
         return TYPE;
     }
@@ -59,11 +55,7 @@ public final class GrowOnlyFlag extends LatticeCrdt<GrowOnlyFlag.State, ValueCha
         return isEnabled();
     }
 
-    /**
-     * Turns the flag on permanently.
-     *
-     * @return the delta
-     */
+    /** Turns the flag on permanently. */
     public State enable() {
         return commit(State.ON);
     }

@@ -26,7 +26,6 @@ public final class CollectionConverter {
      * Converts a value to a declared type.
      *
      * @param declared the type with its type arguments
-     * @param type its class
      * @param value a decoded value of another class
      * @return a copy of a matching class, or the value itself if it cannot be converted
      */

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key column of a table: keys in dense rows, in order of insertion, with an index that finds the row of a key in O(1). Removing a key
  * moves the last row into its place.
- *
- * @param <K> the keys
  */
 public final class KeyRows<K> {
 

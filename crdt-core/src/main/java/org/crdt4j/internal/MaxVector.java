@@ -8,8 +8,6 @@ import java.util.TreeMap;
 
 /**
  * An immutable sorted map from keys to positive numbers, joined by the maximum of each key. An absent key counts as 0.
- *
- * @param <K> the keys
  */
 public final class MaxVector<K extends Comparable<? super K>> {
 

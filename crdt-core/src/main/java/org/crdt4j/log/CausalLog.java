@@ -74,7 +74,6 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * Returns the type descriptor.
      *
      * @param <E> the posted items
-     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<CausalLog<E>, LogStore<E>, LogChange<E>> type() {
@@ -89,11 +88,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
         return store.derived(Timeline.derivation());
     }
 
-    /**
-     * Returns the number of visible posts.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of visible posts. */
     public int size() {
         return timeline().order().size();
     }
@@ -186,12 +181,7 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
         return delta.store().onlyDot();
     }
 
-    /**
-     * Appends a post with the present time, as an answer to the newest visible posts.
-     *
-     * @param item the item to post
-     * @return the delta
-     */
+    /** Appends a post with the present time, as an answer to the newest visible posts. */
     public Causal<LogStore<E>> append(E item) {
         Objects.requireNonNull(item, "item");
         return append(item, replicaContext().nextTimestamp(latest()));
@@ -200,10 +190,6 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     /**
      * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts. It comes after them even
      * if its time is earlier.
-     *
-     * @param item the item to post
-     * @param time the time of the event
-     * @return the delta
      */
     public Causal<LogStore<E>> append(E item, HybridTimestamp time) {
         return append(item, time, newest());
@@ -214,7 +200,6 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      *
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<LogStore<E>> append(E item, Instant time) {
         return append(item, HybridTimestamp.of(time));
@@ -223,10 +208,8 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
     /**
      * Appends a post with a given time, as an answer to given posts.
      *
-     * @param item the item to post
      * @param time the time of the event
      * @param after the posts that it answers, which must be visible here; removed posts are ignored. Empty if it answers no post
-     * @return the delta
      * @throws IllegalArgumentException if a post to answer is neither visible nor removed
      */
     public Causal<LogStore<E>> append(E item, HybridTimestamp time, Collection<Dot> after) {
@@ -239,7 +222,6 @@ public final class CausalLog<E> extends CausalCrdt<LogStore<E>, LogChange<E>> {
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
      * @param after the posts that it answers, which must be visible here; removed posts are ignored. Empty if it answers no post
-     * @return the delta
      */
     public Causal<LogStore<E>> append(E item, Instant time, Collection<Dot> after) {
         return append(item, HybridTimestamp.of(time), after);

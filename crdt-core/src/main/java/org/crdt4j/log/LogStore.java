@@ -110,7 +110,6 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * Returns the empty store.
      *
      * @param <E> the logged items
-     * @return the empty store
      */
     @SuppressWarnings("unchecked")
     public static <E> LogStore<E> empty() {
@@ -148,11 +147,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         return Collections.unmodifiableCollection(TreeValues.live(() -> entries));
     }
 
-    /**
-     * Returns the number of entries.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of entries. */
     public int size() {
         return entries.size();
     }
@@ -171,11 +166,7 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
         return entries.keyAt(0);
     }
 
-    /**
-     * Returns whether this store contains every event of the log that its context covers.
-     *
-     * @return whether it is partial
-     */
+    /** Returns whether this store contains every event of the log that its context covers. */
     public boolean isPartial() {
         return partial;
     }
@@ -203,7 +194,6 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
     /**
      * Adds an entry.
      *
-     * @param entry the entry
      * @param editor permits editing in place
      * @return this store if the editor owns it, otherwise an edited copy that the editor owns
      */
@@ -450,7 +440,6 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * Returns this store with other dots for its entries, and for their parents.
      *
      * @param names returns the new dot for each present one
-     * @return the renamed store
      */
     public LogStore<E> renamed(UnaryOperator<Dot> names) {
         Map<Dot, LogEntry<E>> renamed = new HashMap<>();
@@ -507,7 +496,6 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * Returns the format of logs without parents.
      *
      * @param <E> the logged items
-     * @param item the format of the items
      * @return the format, which does not write parents
      */
     static <E> WireFormat<LogStore<E>> format(WireFormat<E> item) {
@@ -518,8 +506,6 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
      * Returns the format of logs with parents.
      *
      * @param <E> the logged items
-     * @param item the format of the items
-     * @return the format
      */
     static <E> WireFormat<LogStore<E>> formatWithParents(WireFormat<E> item) {
         return new Format<>(item, WireFormat.dotSet());

@@ -67,11 +67,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<Reservations, LogStore<Long>, Change> type() {
         return TYPE;
     }
@@ -84,12 +80,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      */
     public record Book(BigInteger available, List<Reservation> reservations) {
 
-        /**
-         * Copies the list and refuses null.
-         *
-         * @param available the remaining stock
-         * @param reservations all reservations with their decisions, in the order of decision
-         */
+        /** Copies the list and refuses null. */
         public Book {
             Objects.requireNonNull(available, "available");
             reservations = List.copyOf(reservations);
@@ -117,15 +108,7 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
             List<Reservation> changed,
             List<Reservation> removed) {
 
-        /**
-         * Copies the lists and refuses null.
-         *
-         * @param before the remaining stock before the change
-         * @param after the remaining stock after the change
-         * @param made new reservations with their decisions
-         * @param changed existing reservations whose decision changed, with the new decision
-         * @param removed removed reservations with their last decisions
-         */
+        /** Copies the lists and refuses null. */
         public Change {
             Objects.requireNonNull(before, "before");
             Objects.requireNonNull(after, "after");
@@ -162,7 +145,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * Returns whether a reservation would be accepted, as far as it is known here.
      *
      * @param units the number of units, at least 1
-     * @param time the time of the reservation
      * @return whether the stock remaining at that time is sufficient
      */
     public boolean wouldAccept(long units, HybridTimestamp time) {
@@ -277,7 +259,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * Adds units to the stock with the present time.
      *
      * @param units the number of units, at least 1
-     * @return the delta
      */
     public Causal<LogStore<Long>> restock(long units) {
         return enter(checked(units), now());
@@ -287,8 +268,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * Adds units to the stock with a given time, for events that carry their own.
      *
      * @param units the number of units, at least 1
-     * @param time the time of the event
-     * @return the delta
      */
     public Causal<LogStore<Long>> restock(long units, HybridTimestamp time) {
         return enter(checked(units), time);
@@ -299,7 +278,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      *
      * @param units the number of units, at least 1
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<LogStore<Long>> restock(long units, Instant time) {
         return restock(units, HybridTimestamp.of(time));
@@ -321,7 +299,6 @@ public final class Reservations extends CausalCrdt<LogStore<Long>, Reservations.
      * Reserves units with a given time, for events that carry their own.
      *
      * @param units the number of units, at least 1; either all or none are reserved
-     * @param time the time of the event
      * @return the delta, see {@link #reservationOf} for the id
      */
     public Causal<LogStore<Long>> reserve(long units, HybridTimestamp time) {

@@ -49,9 +49,6 @@ import org.jspecify.annotations.Nullable;
  * leases. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
  * <p>Gray, Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, MapChange<K, RegisterChange<V>>> {
 
@@ -121,13 +118,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         allWatched = store.isEmpty();
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K, V>
             CausalType<ExpiringMap<K, V>, DotMap<K, DotFun<Stamped<Leased<V>>>>, MapChange<K, RegisterChange<V>>>
@@ -139,7 +130,6 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return its value, empty if the key is absent or has expired here
      */
     public Optional<V> get(Object key) {
@@ -211,11 +201,8 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /**
      * Puts a value. It expires when the key has not been written for the duration of the lease.
      *
-     * @param key the key
-     * @param value its value
      * @param lease the duration, from 1 ms to {@link Leased#MAX_LEASE}; fractions of a millisecond are rounded up. Use several times the
      * interval of renewals and of synchronisation
-     * @return the delta
      * @throws IllegalArgumentException if the lease is out of range
      */
     public Causal<DotMap<K, DotFun<Stamped<Leased<V>>>>> put(K key, V value, Duration lease) {
@@ -227,7 +214,6 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /**
      * Renews a key: its value is valid for another lease.
      *
-     * @param key the key
      * @return the delta; empty if the key is absent or has expired here, in which case it has to be put again
      */
     public Causal<DotMap<K, DotFun<Stamped<Leased<V>>>>> renew(K key) {
@@ -240,9 +226,6 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
 
     /**
      * Removes a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones included.
-     *
-     * @param key the key
-     * @return the delta
      */
     public Causal<DotMap<K, DotFun<Stamped<Leased<V>>>>> remove(K key) {
         return write(key, null);

@@ -91,7 +91,6 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
      *
      * @param <S> the store of the child
      * @param child how the store of the child is written
-     * @return the format
      */
     public static <S extends DotStore<S>> WireFormat<KeyStore<S>> format(WireFormat<S> child) {
         WireFormat<DotSet> alive = WireFormat.dotSet();

@@ -39,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  * times may still arrive. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapChange<K, RegisterChange<V>>> {
 
@@ -68,13 +65,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K, V>
             CausalType<LastWriterWinsMap<K, V>, DotMap<K, DotFun<Stamped<V>>>, MapChange<K, RegisterChange<V>>> type() {
@@ -85,7 +76,6 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return its value, empty if the key is absent
      */
     public Optional<V> get(Object key) {
@@ -117,13 +107,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
         return snapshot.asMap((key, writes) -> TimedWrites.value(writes), () -> TimedWrites.present(snapshot));
     }
 
-    /**
-     * Puts a value with the present time.
-     *
-     * @param key the key
-     * @param value its value
-     * @return the delta
-     */
+    /** Puts a value with the present time. */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value) {
         replicaContext().admit(Objects.requireNonNull(key, "key"));
         replicaContext().admit(Objects.requireNonNull(value, "value"));
@@ -134,10 +118,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
      * Puts a value with a given time, for events that carry their own. If the latest write of the key is newer, this write loses to it, at
      * this replica as at all others.
      *
-     * @param key the key
-     * @param value its value
      * @param time the time of the event; later than the removals that were compacted
-     * @return the delta
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value, HybridTimestamp time) {
@@ -149,10 +130,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /**
      * Like {@link #put(Object, Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param key the key
-     * @param value its value
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> put(K key, V value, Instant time) {
         return put(key, value, HybridTimestamp.of(time));
@@ -160,9 +138,6 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
 
     /**
      * Removes a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones included.
-     *
-     * @param key the key
-     * @return the delta
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key) {
         return write(key, null);
@@ -171,9 +146,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /**
      * Removes a key with a given time, for events that carry their own.
      *
-     * @param key the key
      * @param time the time of the event; later than the removals that were compacted
-     * @return the delta
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, HybridTimestamp time) {
@@ -183,9 +156,7 @@ public final class LastWriterWinsMap<K, V> extends LastWriterWinsCrdt<K, V, MapC
     /**
      * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param key the key
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<DotMap<K, DotFun<Stamped<V>>>> remove(K key, Instant time) {
         return remove(key, HybridTimestamp.of(time));

@@ -10,7 +10,6 @@ import org.crdt4j.crdt.WireOutput;
 /**
  * A value of an {@link ExpiringMap} with its lease.
  *
- * @param <V> the value
  * @param value the value; it must be immutable
  * @param leaseMillis the lease in milliseconds, from 1 to {@link #MAX_LEASE}
  */
@@ -19,12 +18,7 @@ public record Leased<V>(V value, long leaseMillis) {
     /** The longest lease. Leases restart with each process, so a longer one would hardly ever run out. */
     public static final Duration MAX_LEASE = Duration.ofDays(366);
 
-    /**
-     * Refuses null and a lease that is out of range.
-     *
-     * @param value the value; it must be immutable
-     * @param leaseMillis the lease in milliseconds, from 1 to {@link #MAX_LEASE}
-     */
+    /** Refuses null and a lease that is out of range. */
     public Leased {
         Objects.requireNonNull(value, "value");
         if (!isLease(leaseMillis)) {

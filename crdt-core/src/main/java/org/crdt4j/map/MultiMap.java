@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * tombstones. Keys and values need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
  *
  * <p>Almeida, Shoker, Baquero, "Delta State Replicated Data Types", 2018.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>> {
 
@@ -61,26 +58,14 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K, V> CausalType<MultiMap<K, V>, DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>> type() {
         return (CausalType<MultiMap<K, V>, DotMap<K, DotMap<V, DotSet>>, MapChange<K, SetChange<V>>>)
                 (CausalType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns whether a value is under a key.
-     *
-     * @param key the key
-     * @param value the value
-     * @return whether it is
-     */
+    /** Returns whether a value is under a key. */
     public boolean contains(Object key, Object value) {
         return valuesOf(key).get(value) != null;
     }
@@ -88,7 +73,6 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     /**
      * Returns the values of a key.
      *
-     * @param key the key
      * @return a read-only live view; empty while the key is absent
      */
     public Set<V> get(Object key) {
@@ -111,8 +95,6 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
 
     /**
      * Returns the number of pairs of a key and a value. The first call counts them, later ones take time for the keys changed since.
-     *
-     * @return the number of pairs
      */
     public int size() {
         return frozenStore().sum(MultiMap.class, (key, values) -> values.size());
@@ -136,10 +118,6 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     /**
      * Adds a value to those under a key. Putting a value that is already present is an event too: the value then survives a concurrent
      * remove.
-     *
-     * @param key the key
-     * @param value the value
-     * @return the delta
      */
     public Causal<DotMap<K, DotMap<V, DotSet>>> put(K key, V value) {
         Objects.requireNonNull(key, "key");
@@ -164,8 +142,6 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     /**
      * Removes a value from a key and cancels the puts of it that this replica has seen.
      *
-     * @param key the key
-     * @param value the value
      * @return the delta, empty if the value is absent
      */
     public Causal<DotMap<K, DotMap<V, DotSet>>> remove(K key, V value) {
@@ -190,7 +166,6 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
     /**
      * Removes a key with all values that this replica has seen under it.
      *
-     * @param key the key
      * @return the delta, empty if the key is absent
      */
     public Causal<DotMap<K, DotMap<V, DotSet>>> removeAll(K key) {
@@ -209,11 +184,7 @@ public final class MultiMap<K, V> extends CausalCrdt<DotMap<K, DotMap<V, DotSet>
         return delta;
     }
 
-    /**
-     * Removes every key with all values that this replica has seen.
-     *
-     * @return the delta
-     */
+    /** Removes every key with all values that this replica has seen. */
     public Causal<DotMap<K, DotMap<V, DotSet>>> clear() {
         return removeAll();
     }

@@ -61,7 +61,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     /**
      * Returns the type of a child.
      *
-     * @param key its key
      * @return the type, always the same for one key
      */
     protected abstract CausalType<T, S, C> typeOf(K key);
@@ -70,7 +69,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * Creates the change report of the whole object.
      *
      * @param change the changes by key; for an added or removed child, the change from or to the empty child
-     * @return the report
      */
     protected abstract R reportOf(MapChange<K, Optional<C>> change);
 
@@ -83,12 +81,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return within(typeOf(key).over(replicaContext(), store));
     }
 
-    /**
-     * Returns whether a key is present.
-     *
-     * @param key the key
-     * @return whether it is
-     */
+    /** Returns whether a key is present. */
     protected final boolean hasKey(K key) {
         return isAlive(key, store().get(key));
     }
@@ -137,7 +130,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
      * Runs a query on a child.
      *
      * @param <A> the result
-     * @param key the key
      * @param query reads from the child and returns a non-null result; changes that it makes are lost
      * @return the result, empty if the key is absent
      */
@@ -151,7 +143,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     /**
      * Updates a child and creates it if it is absent. The key survives a concurrent removal.
      *
-     * @param key the key
      * @param mutators calls any number of mutators of the child; if it throws, nothing is changed
      * @return one delta of all of them
      * @throws IllegalStateException if the mutators changed the same key other than through the given child; that change stays, and the
@@ -164,7 +155,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     /**
      * Removes content from a child. This alone does not protect the key against a concurrent removal.
      *
-     * @param key the key
      * @param mutators calls mutators of the child that only remove content; if it throws, nothing is changed
      * @return one delta of all of them; empty if the key is absent
      * @throws IllegalStateException as {@link #updateKey} does
@@ -219,7 +209,6 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
     /**
      * Removes a key with everything that this replica has seen of its child.
      *
-     * @param key the key
      * @return the delta, empty if the key is absent
      */
     protected final Causal<DotMap<K, KeyStore<S>>> removeKey(K key) {
@@ -240,11 +229,7 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
         return delta;
     }
 
-    /**
-     * Removes every key with everything that this replica has seen of the children.
-     *
-     * @return the delta
-     */
+    /** Removes every key with everything that this replica has seen of the children. */
     public final Causal<DotMap<K, KeyStore<S>>> clear() {
         return removeAll();
     }

@@ -60,7 +60,6 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
      * @param <T> the children
      * @param <S> the dot store of a child
      * @param <C> the change reports of a child
-     * @param childType the type of the children
      * @return the type descriptor
      */
     public static <K, T extends CausalCrdt<S, C>, S extends DotStore<S>, C>
@@ -73,12 +72,7 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
                 WireFormat.dotMap(KeyStore.format(childType.storeFormat())));
     }
 
-    /**
-     * Returns whether a key is present.
-     *
-     * @param key the key
-     * @return whether it is
-     */
+    /** Returns whether a key is present. */
     public boolean containsKey(Object key) {
         return hasKey(asKey(key));
     }
@@ -93,7 +87,6 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
      * Runs a query on a child.
      *
      * @param <A> the result
-     * @param key the key
      * @param query reads from the child and returns a non-null result; changes that it makes are lost
      * @return the result, empty if the key is absent
      */
@@ -104,7 +97,6 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
     /**
      * Updates a child and creates it if it is absent.
      *
-     * @param key the key
      * @param mutators calls any number of mutators of the child; if it throws, the map is unchanged
      * @return one delta of all of them
      * @throws IllegalStateException if the mutators changed the same key through the map instead of the given child; that change stays, and
@@ -118,7 +110,6 @@ public final class ObservedRemoveMap<K, T extends CausalCrdt<S, C>, S extends Do
     /**
      * Removes a key with everything that this replica has seen of its child.
      *
-     * @param key the key
      * @return the delta, empty if the key is absent
      */
     public Causal<DotMap<K, KeyStore<S>>> remove(K key) {

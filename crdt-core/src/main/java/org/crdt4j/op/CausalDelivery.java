@@ -86,7 +86,6 @@ public final class CausalDelivery<O> {
      * Restores the delivery of a replica, with a custom measure for the size of operations.
      *
      * @param saved the result of {@link #save}
-     * @param clock the clock for its operations
      * @param limits the limits for waiting operations
      * @param measure returns the size in bytes, 0 or more, of an operation that is received without its size; called once for each new
      * operation
@@ -115,11 +114,7 @@ public final class CausalDelivery<O> {
         }
     }
 
-    /**
-     * Returns the identity of the replica.
-     *
-     * @return the identity of the replica
-     */
+    /** Returns the identity of the replica. */
     public ReplicaId replica() {
         return self.id;
     }
@@ -311,11 +306,7 @@ public final class CausalDelivery<O> {
         return origins.delivered();
     }
 
-    /**
-     * Returns the number of operations that were accepted and not delivered yet.
-     *
-     * @return the number of pending operations
-     */
+    /** Returns the number of operations that were accepted and not delivered yet. */
     public int pending() {
         return buffer.pending();
     }
@@ -420,14 +411,7 @@ public final class CausalDelivery<O> {
         /** 100,000 waiting operations of 64 MiB in total, a million ahead. */
         public static final Limits DEFAULT = new Limits(100_000, 64L << 20, 1_000_000);
 
-        /**
-         * Refuses numbers that are out of range.
-         *
-         * @param maxWaiting the maximum number of operations that wait for others, from 0
-         * @param maxWaitingBytes the maximum total size of these operations, from 0
-         * @param maxAhead how many operations of one replica may lie between the last delivered one and a received operation or dependency,
-         * from 1
-         */
+        /** Refuses numbers that are out of range. */
         public Limits {
             if (maxWaiting < 0 || maxWaitingBytes < 0 || maxAhead < 1) {
                 throw new IllegalArgumentException(

@@ -25,8 +25,6 @@ public record EventTime(HybridTimestamp time, boolean isGiven) {
     /**
      * Refuses null, and a lower bound that no time exceeds.
      *
-     * @param time the explicit time, or the time that the operation has to be later than
-     * @param isGiven whether the time is explicit
      * @throws IllegalArgumentException if no time is later
      */
     public EventTime {
@@ -39,7 +37,6 @@ public record EventTime(HybridTimestamp time, boolean isGiven) {
     /**
      * Returns an explicit time.
      *
-     * @param time the time
      * @return exactly this time
      */
     public static EventTime of(HybridTimestamp time) {
@@ -50,7 +47,6 @@ public record EventTime(HybridTimestamp time, boolean isGiven) {
      * Returns the time of the tag, but later than a given one.
      *
      * @param seen the latest time that the author has seen of the value that the operation changes
-     * @return a later time
      */
     public static EventTime after(HybridTimestamp seen) {
         return seen.equals(HybridTimestamp.ZERO) ? NOW : new EventTime(seen, false);
@@ -69,11 +65,7 @@ public record EventTime(HybridTimestamp time, boolean isGiven) {
         return tagged.compareTo(time) > 0 ? tagged : time.next();
     }
 
-    /**
-     * Returns the format of these times.
-     *
-     * @return the format
-     */
+    /** Returns the format of these times. */
     static WireFormat<EventTime> format() {
         return new Format();
     }

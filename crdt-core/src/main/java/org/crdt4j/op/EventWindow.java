@@ -171,11 +171,7 @@ public final class EventWindow {
         return byTime.isEmpty() ? Long.MIN_VALUE : byTime.lastKey() - windowMillis;
     }
 
-    /**
-     * Returns the number of remembered ids.
-     *
-     * @return their number
-     */
+    /** Returns the number of remembered ids. */
     public int size() {
         return times.size();
     }
@@ -192,7 +188,6 @@ public final class EventWindow {
     /**
      * Joins the state of another consumer, or a stored one.
      *
-     * @param other its state
      * @return whether anything is new
      * @throws IncompatibleTypeException if it has another window length; nothing has changed
      * @throws LimitExceededException if the newest event is too far in the future, or if both together have too many ids; nothing has
@@ -253,12 +248,7 @@ public final class EventWindow {
      */
     public record State(long windowMillis, Map<Object, Long> ids) implements Delta<State> {
 
-        /**
-         * Copies the map and refuses ids that are too old.
-         *
-         * @param windowMillis how much older than the newest an event may be
-         * @param ids the latest time of each id; none is older than the greatest one minus the window
-         */
+        /** Copies the map and refuses ids that are too old. */
         public State {
             ids = Map.copyOf(ids);
             boolean isTooOldThere = !ids.isEmpty() && Collections.min(ids.values()) < newest(ids) - windowMillis;
@@ -301,8 +291,6 @@ public final class EventWindow {
 
         /**
          * Returns the format of these states: the window, the newest time, and the age of each id relative to that time.
-         *
-         * @return the format
          */
         public static WireFormat<State> format() {
             return new Format();

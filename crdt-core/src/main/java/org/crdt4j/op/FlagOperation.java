@@ -15,21 +15,12 @@ import org.crdt4j.crdt.WireFormat;
 @InternalApi
 public record FlagOperation(boolean isEnabling, DotSet observed) {
 
-    /**
-     * Refuses null.
-     *
-     * @param isEnabling whether it turns the flag on
-     * @param observed the dots of the current operations that its author had seen
-     */
+    /** Refuses null. */
     public FlagOperation {
         Objects.requireNonNull(observed, "observed");
     }
 
-    /**
-     * Returns the format of these operations.
-     *
-     * @return the format
-     */
+    /** Returns the format of these operations. */
     static WireFormat<FlagOperation> format() {
         return WireFormat.of(
                 Formats.FLAG,

@@ -16,8 +16,6 @@ import org.crdt4j.internal.Halving;
  *
  * <p>The operations of a replica take effect in their order, so its totals are determined by the number of its latest one. If there are two
  * parts of a replica, the later one contains the other.
- *
- * @param <K> the keys
  */
 public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
 
@@ -32,7 +30,6 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
     /**
      * The part of one replica. Its map must not be changed afterwards.
      *
-     * @param <K> the keys
      * @param last the number of the latest operation that it contains
      * @param sums the totals of these operations for each key that they have counted
      */
@@ -59,7 +56,6 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
     /**
      * Returns the empty state.
      *
-     * @param <K> the keys
      * @return the bottom
      */
     @SuppressWarnings("unchecked")
@@ -107,12 +103,7 @@ public final class KeyedSums<K> implements Delta<KeyedSums<K>> {
         return Halving.of(parts, Part::halves).stream().map(KeyedSums::new).toList();
     }
 
-    /**
-     * Returns the format of these states.
-     *
-     * @param <K> the keys
-     * @return the format
-     */
+    /** Returns the format of these states. */
     public static <K> WireFormat<KeyedSums<K>> format() {
         WireFormat<Part<K>> part = WireFormat.of(
                 Formats.POSITIVE, Part::last, WireFormat.<K, BigInteger>map(Formats.SUM), Part::sums, Part::new);

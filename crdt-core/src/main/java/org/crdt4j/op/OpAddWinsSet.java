@@ -27,8 +27,6 @@ import org.crdt4j.set.AddWinsSet;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011; Bieniusa et
  * al., "An Optimized Conflict-free Replicated Set", 2012.
- *
- * @param <E> the elements
  */
 public final class OpAddWinsSet<E>
         extends OpSet<E, AddWinsSet<E>, Causal<DotMap<E, DotSet>>, OpAddWinsSet.Operation<E>> {
@@ -62,12 +60,7 @@ public final class OpAddWinsSet<E>
         super(AddWinsSet.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpAddWinsSet<E>, Operation<E>, Causal<DotMap<E, DotSet>>> type() {
         return (OpType<OpAddWinsSet<E>, Operation<E>, Causal<DotMap<E, DotSet>>>) (OpType<?, ?, ?>) TYPE;
@@ -76,9 +69,6 @@ public final class OpAddWinsSet<E>
     /**
      * Prepares to add an element. Adding an element that is already present has an effect too: the element then survives a concurrent
      * remove.
-     *
-     * @param element the element
-     * @return the operation
      */
     public Operation<E> add(E element) {
         return new Add<>(element, observed(element));
@@ -87,18 +77,13 @@ public final class OpAddWinsSet<E>
     /**
      * Prepares to remove an element and cancel the adds that this replica has seen.
      *
-     * @param element the element
      * @return the operation; it has no effect if the element is absent
      */
     public Operation<E> remove(E element) {
         return new Remove<>(element, observed(element));
     }
 
-    /**
-     * Prepares to remove every element and cancel the adds that this replica has seen.
-     *
-     * @return the operation
-     */
+    /** Prepares to remove every element and cancel the adds that this replica has seen. */
     public Operation<E> clear() {
         return new Clear<>(seen());
     }
@@ -112,37 +97,21 @@ public final class OpAddWinsSet<E>
         return operation.operation().delta(operation.dot());
     }
 
-    /**
-     * An operation with the dots that its source had seen, from which it creates a delta.
-     *
-     * @param <E> the elements
-     */
+    /** An operation with the dots that its source had seen, from which it creates a delta. */
     public sealed interface Operation<E> permits Add, Remove, Clear {
 
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @return the delta to join
          */
         Causal<DotMap<E, DotSet>> delta(Dot dot);
     }
 
-    /**
-     * Adds an element and replaces the adds that the source had seen.
-     *
-     * @param <E> the elements
-     * @param element the element
-     * @param observed the dots of its adds that the source had seen
-     */
+    /** Adds an element and replaces the adds that the source had seen. */
     public record Add<E>(E element, DotSet observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param element the element
-         * @param observed the dots of its adds that the source had seen
-         */
+        /** Refuses null. */
         public Add {
             Objects.requireNonNull(element, "element");
             Objects.requireNonNull(observed, "observed");
@@ -155,21 +124,10 @@ public final class OpAddWinsSet<E>
         }
     }
 
-    /**
-     * Removes an element by cancelling the adds that the source had seen.
-     *
-     * @param <E> the elements
-     * @param element the element
-     * @param observed the dots of its adds that the source had seen
-     */
+    /** Removes an element by cancelling the adds that the source had seen. */
     public record Remove<E>(E element, DotSet observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param element the element
-         * @param observed the dots of its adds that the source had seen
-         */
+        /** Refuses null. */
         public Remove {
             Objects.requireNonNull(element, "element");
             Objects.requireNonNull(observed, "observed");
@@ -184,16 +142,11 @@ public final class OpAddWinsSet<E>
     /**
      * Removes all adds that the source had seen.
      *
-     * @param <E> the elements
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
     public record Clear<E>(CausalContext observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
-         */
+        /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }

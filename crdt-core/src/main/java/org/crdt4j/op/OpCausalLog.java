@@ -72,18 +72,13 @@ public final class OpCausalLog<E>
      * Returns the type descriptor.
      *
      * @param <E> the posted items
-     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpCausalLog<E>, Operation<E>, Causal<LogStore<E>>> type() {
         return (OpType<OpCausalLog<E>, Operation<E>, Causal<LogStore<E>>>) (OpType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns the number of posts.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of posts. */
     public int size() {
         return kernel().size();
     }
@@ -143,12 +138,7 @@ public final class OpCausalLog<E>
         return tentative(HybridTimestamp.of(watermark));
     }
 
-    /**
-     * Prepares to append a post with the present time, as an answer to the newest posts here.
-     *
-     * @param item the item to post
-     * @return the operation
-     */
+    /** Prepares to append a post with the present time, as an answer to the newest posts here. */
     public Operation<E> append(E item) {
         return new Post<>(item, EventTime.after(kernel().latest()), kernel().newest());
     }
@@ -156,10 +146,6 @@ public final class OpCausalLog<E>
     /**
      * Prepares to append a post with a given time, for events that carry their own, as an answer to the newest posts here. It comes after
      * them even if its time is earlier.
-     *
-     * @param item the item to post
-     * @param time the time of the event
-     * @return the operation
      */
     public Operation<E> append(E item, HybridTimestamp time) {
         return new Post<>(item, EventTime.of(time), kernel().newest());
@@ -170,7 +156,6 @@ public final class OpCausalLog<E>
      *
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the operation
      */
     public Operation<E> append(E item, Instant time) {
         return append(item, HybridTimestamp.of(time));
@@ -179,10 +164,8 @@ public final class OpCausalLog<E>
     /**
      * Prepares to append a post with a given time, as an answer to given posts.
      *
-     * @param item the item to post
      * @param time the time of the event
      * @param after the posts that it answers; removed posts are ignored. Empty if it answers no post
-     * @return the operation
      * @throws IllegalArgumentException if a post to answer is neither here nor removed
      */
     public Operation<E> append(E item, HybridTimestamp time, Collection<Dot> after) {
@@ -195,7 +178,6 @@ public final class OpCausalLog<E>
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
      * @param after the posts that it answers; removed posts are ignored. Empty if it answers no post
-     * @return the operation
      */
     public Operation<E> append(E item, Instant time, Collection<Dot> after) {
         return append(item, HybridTimestamp.of(time), after);
@@ -205,10 +187,7 @@ public final class OpCausalLog<E>
      * Prepares to append an event of an event log as a post, as an answer to posts that may not have arrived yet; it waits until they have.
      * The post is named by the event's place in the log.
      *
-     * @param item the item to post
-     * @param time the time of the event
      * @param answers the places of the posts that it answers; empty if it answers no post
-     * @return the operation
      * @see SourceConsumer#accept
      */
     public Operation<E> appendRecorded(E item, HybridTimestamp time, Collection<SourceId> answers) {
@@ -224,7 +203,6 @@ public final class OpCausalLog<E>
      * @param item the item to post
      * @param time the time of the event, from 1970 on, in whole milliseconds
      * @param answers the places of the posts that it answers; empty if it answers no post
-     * @return the operation
      */
     public Operation<E> appendRecorded(E item, Instant time, Collection<SourceId> answers) {
         return appendRecorded(item, HybridTimestamp.of(time), answers);
@@ -254,7 +232,6 @@ public final class OpCausalLog<E>
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @param tagged the time of its tag
          * @return the delta to join
          */
@@ -271,13 +248,7 @@ public final class OpCausalLog<E>
      */
     public record Post<E>(E item, EventTime time, DotSet parents) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param item the item to post
-         * @param time the time of the post
-         * @param parents the posts that it answers
-         */
+        /** Refuses null. */
         public Post {
             Objects.requireNonNull(item, "item");
             Objects.requireNonNull(time, "time");
@@ -299,11 +270,7 @@ public final class OpCausalLog<E>
      */
     public record Clear<E>(CausalContext observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
-         */
+        /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }

@@ -27,7 +27,6 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
     /**
      * Returns the sum of all operations, as a {@code long}.
      *
-     * @return the value
      * @throws ArithmeticException if the value does not fit; then use {@link #bigValue()}
      */
     @Override
@@ -44,11 +43,7 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
         return total.get();
     }
 
-    /**
-     * Prepares to add 1.
-     *
-     * @return the operation
-     */
+    /** Prepares to add 1. */
     public Add increment() {
         return increment(1);
     }
@@ -57,7 +52,6 @@ public abstract sealed class OpCounter implements OpCrdt<OpPnCounter.Add, Sums, 
      * Prepares to add a number.
      *
      * @param amount the number to add
-     * @return the operation
      */
     public abstract Add increment(long amount);
 

@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Its operations have to be delivered exactly once, and those of each replica in their order, which {@link CausalDelivery} ensures; the
  * order between replicas does not matter. Counting takes O(1) for each key. The state is one number for each key and each replica (or
  * partition of a log) that has counted it. Keys need {@code equals} and {@code hashCode} and must be immutable. Not thread-safe.
- *
- * @param <K> the keys
  */
 public final class OpCounterMap<K>
         implements OpCrdt<OpCounterMap.Add<K>, KeyedSums<K>, MapChange<K, ValueChange<BigInteger>>> {
@@ -78,12 +76,7 @@ public final class OpCounterMap<K>
     /** Creates a map without keys. */
     public OpCounterMap() {}
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K> OpType<OpCounterMap<K>, Add<K>, KeyedSums<K>> type() {
         return (OpType<OpCounterMap<K>, Add<K>, KeyedSums<K>>) (OpType<?, ?, ?>) TYPE;
@@ -92,7 +85,6 @@ public final class OpCounterMap<K>
     /**
      * Returns the count of a key, as a {@code long}.
      *
-     * @param key the key
      * @return the count, 0 if the key is absent
      * @throws ArithmeticException if the count does not fit; then use {@link #bigValue}
      */
@@ -103,7 +95,6 @@ public final class OpCounterMap<K>
     /**
      * Returns the count of a key.
      *
-     * @param key the key
      * @return the count, of any size; 0 if the key is absent
      */
     public BigInteger bigValue(Object key) {
@@ -125,12 +116,7 @@ public final class OpCounterMap<K>
         return Collections.unmodifiableMap(new HashMap<>(counts));
     }
 
-    /**
-     * Prepares to add 1 to the count of a key.
-     *
-     * @param key the key
-     * @return the operation
-     */
+    /** Prepares to add 1 to the count of a key. */
     public Add<K> increment(K key) {
         return increment(key, 1);
     }
@@ -138,20 +124,13 @@ public final class OpCounterMap<K>
     /**
      * Prepares to add a number to the count of a key.
      *
-     * @param key the key
      * @param amount the number to add; negative to subtract
-     * @return the operation
      */
     public Add<K> increment(K key, long amount) {
         return new Add<>(Map.of(key, amount));
     }
 
-    /**
-     * Prepares to subtract 1 from the count of a key.
-     *
-     * @param key the key
-     * @return the operation
-     */
+    /** Prepares to subtract 1 from the count of a key. */
     public Add<K> decrement(K key) {
         return increment(key, -1);
     }
@@ -159,9 +138,7 @@ public final class OpCounterMap<K>
     /**
      * Prepares to subtract a number from the count of a key.
      *
-     * @param key the key
      * @param amount the number to subtract; negative to add
-     * @return the operation
      * @throws ArithmeticException if the amount is {@link Long#MIN_VALUE}, which cannot be negated
      */
     public Add<K> decrement(K key, long amount) {
@@ -172,7 +149,6 @@ public final class OpCounterMap<K>
      * Prepares to count several keys in one operation, for an event that concerns several keys.
      *
      * @param amounts the number to add to each key, negative to subtract; empty for an event that counts nothing
-     * @return the operation
      */
     public Add<K> incrementAll(Map<K, Long> amounts) {
         return new Add<>(amounts);
@@ -290,16 +266,11 @@ public final class OpCounterMap<K>
     /**
      * The operation: adds a number to the count of each given key.
      *
-     * @param <K> the keys
      * @param amounts the number to add to each key, negative to subtract; copied
      */
     public record Add<K>(Map<K, Long> amounts) {
 
-        /**
-         * Copies the map.
-         *
-         * @param amounts the number to add to each key, negative to subtract; copied
-         */
+        /** Copies the map. */
         public Add {
             amounts = Map.copyOf(amounts);
         }

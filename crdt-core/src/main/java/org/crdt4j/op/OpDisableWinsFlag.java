@@ -31,11 +31,7 @@ public final class OpDisableWinsFlag extends OpFlag<DisableWinsFlag, RemoveWins>
         super(DisableWinsFlag.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static OpType<OpDisableWinsFlag, FlagOperation, Causal<RemoveWins>> type() {
         return TYPE;
     }

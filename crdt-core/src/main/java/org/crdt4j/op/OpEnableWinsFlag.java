@@ -31,11 +31,7 @@ public final class OpEnableWinsFlag extends OpFlag<EnableWinsFlag, DotSet> {
         super(EnableWinsFlag.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static OpType<OpEnableWinsFlag, FlagOperation, Causal<DotSet>> type() {
         return TYPE;
     }

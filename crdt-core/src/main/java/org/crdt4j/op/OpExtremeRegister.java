@@ -58,7 +58,6 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
      * Prepares to assign a value. This only has an effect if the value is greater, or less, than all others.
      *
      * @param value the value; it must be immutable
-     * @return the operation
      */
     public Assign<V> assign(V value) {
         return new Assign<>(value);
@@ -69,19 +68,10 @@ public abstract sealed class OpExtremeRegister<T extends ExtremeRegister<V>, V e
         return new LatticeValue<>(Optional.of(operation.operation().value), lattice);
     }
 
-    /**
-     * The operation: assigns a value.
-     *
-     * @param <V> the values
-     * @param value the value
-     */
+    /** The operation: assigns a value. */
     public record Assign<V>(V value) {
 
-        /**
-         * Refuses null.
-         *
-         * @param value the value
-         */
+        /** Refuses null. */
         public Assign {
             Objects.requireNonNull(value, "value");
         }

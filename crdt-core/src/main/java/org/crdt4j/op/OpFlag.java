@@ -25,11 +25,7 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
         super(kernel);
     }
 
-    /**
-     * Returns whether the flag is on.
-     *
-     * @return whether it is
-     */
+    /** Returns whether the flag is on. */
     public boolean isEnabled() {
         return value();
     }
@@ -43,8 +39,6 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
     /**
      * Prepares to turn the flag on. Where enabling wins, this has an effect even if the flag is already on: it then stays on in spite of a
      * concurrent disable.
-     *
-     * @return the operation
      */
     public FlagOperation enable() {
         return new FlagOperation(true, dotsIn(storeOf(kernel())));
@@ -53,8 +47,6 @@ public abstract sealed class OpFlag<T extends CausalCrdt<S, ValueChange<Boolean>
     /**
      * Prepares to turn the flag off. Where disabling wins, this has an effect even if the flag is already off: it then stays off in spite of
      * a concurrent enable.
-     *
-     * @return the operation
      */
     public FlagOperation disable() {
         return new FlagOperation(false, dotsIn(storeOf(kernel())));

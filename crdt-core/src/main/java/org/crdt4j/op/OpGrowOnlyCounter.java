@@ -27,11 +27,7 @@ public final class OpGrowOnlyCounter extends OpCounter {
     /** Creates a counter at 0. */
     public OpGrowOnlyCounter() {}
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static OpType<OpGrowOnlyCounter, OpPnCounter.Add, Sums> type() {
         return TYPE;
     }
@@ -40,7 +36,6 @@ public final class OpGrowOnlyCounter extends OpCounter {
      * Prepares to add a number.
      *
      * @param amount the number to add, 0 or more
-     * @return the operation
      * @throws IllegalArgumentException if the amount is negative
      */
     @Override

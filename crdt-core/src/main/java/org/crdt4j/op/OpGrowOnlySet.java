@@ -20,8 +20,6 @@ import org.crdt4j.set.GrowOnlySet;
  * they are in the set. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <E> the elements
  */
 public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>, OpGrowOnlySet.Add<E>> {
 
@@ -37,12 +35,7 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
         super(GrowOnlySet.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpGrowOnlySet<E>, Add<E>, Elements<E>> type() {
         return (OpType<OpGrowOnlySet<E>, Add<E>, Elements<E>>) (OpType<?, ?, ?>) TYPE;
@@ -51,19 +44,13 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
     /**
      * Prepares to add an element.
      *
-     * @param element the element
      * @return the operation; it has no effect if the element is already present
      */
     public Add<E> add(E element) {
         return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
 
-    /**
-     * Prepares to add several elements in one operation.
-     *
-     * @param elements the elements
-     * @return the operation
-     */
+    /** Prepares to add several elements in one operation. */
     public Add<E> addAll(Collection<? extends E> elements) {
         return new Add<>(Elements.copyOf(elements));
     }
@@ -73,19 +60,10 @@ public final class OpGrowOnlySet<E> extends OpSet<E, GrowOnlySet<E>, Elements<E>
         return operation.operation().elements;
     }
 
-    /**
-     * The operation: adds elements.
-     *
-     * @param <E> the elements
-     * @param elements the elements to add
-     */
+    /** The operation: adds elements. */
     public record Add<E>(Elements<E> elements) {
 
-        /**
-         * Refuses null.
-         *
-         * @param elements the elements to add
-         */
+        /** Refuses null. */
         public Add {
             Objects.requireNonNull(elements, "elements");
         }

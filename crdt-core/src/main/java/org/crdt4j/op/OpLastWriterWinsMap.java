@@ -38,9 +38,6 @@ import org.crdt4j.map.LastWriterWinsMap;
  * replica. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 public final class OpLastWriterWinsMap<K, V>
         extends KernelCrdt<
@@ -88,13 +85,7 @@ public final class OpLastWriterWinsMap<K, V>
         super(LastWriterWinsMap.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <K, V>
             OpType<OpLastWriterWinsMap<K, V>, Operation<K, V>, Causal<DotMap<K, DotFun<Stamped<V>>>>> type() {
@@ -105,7 +96,6 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return its value, empty if the key is absent
      */
     public Optional<V> get(Object key) {
@@ -135,13 +125,7 @@ public final class OpLastWriterWinsMap<K, V>
         return kernel().value();
     }
 
-    /**
-     * Prepares to put a value with the present time.
-     *
-     * @param key the key
-     * @param value its value
-     * @return the operation
-     */
+    /** Prepares to put a value with the present time. */
     public Operation<K, V> put(K key, V value) {
         return new Put<>(key, value, standing(key));
     }
@@ -150,10 +134,7 @@ public final class OpLastWriterWinsMap<K, V>
      * Prepares to put a value with a given time, for events that carry their own. If the latest write of the key is newer, this write loses
      * to it, at this replica as at all others.
      *
-     * @param key the key
-     * @param value its value
      * @param time the time of the event; later than the removals that were compacted
-     * @return the operation
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Operation<K, V> put(K key, V value, HybridTimestamp time) {
@@ -163,10 +144,7 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Like {@link #put(Object, Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param key the key
-     * @param value its value
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the operation
      */
     public Operation<K, V> put(K key, V value, Instant time) {
         return put(key, value, HybridTimestamp.of(time));
@@ -175,9 +153,6 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Prepares to remove a key with the present time. Removing an absent key is recorded too and wins against older puts, concurrent ones
      * included.
-     *
-     * @param key the key
-     * @return the operation
      */
     public Operation<K, V> remove(K key) {
         return new Remove<>(key, standing(key));
@@ -186,9 +161,7 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Prepares to remove a key with a given time, for events that carry their own.
      *
-     * @param key the key
      * @param time the time of the event; later than the removals that were compacted
-     * @return the operation
      * @throws IllegalArgumentException if the time is not later than the compacted removals and the key is unknown
      */
     public Operation<K, V> remove(K key, HybridTimestamp time) {
@@ -198,9 +171,7 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param key the key
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the operation
      */
     public Operation<K, V> remove(K key, Instant time) {
         return remove(key, HybridTimestamp.of(time));
@@ -238,18 +209,12 @@ public final class OpLastWriterWinsMap<K, V>
         return operation.operation().delta(operation.dot(), operation.time());
     }
 
-    /**
-     * An operation with the writes that its source had seen, from which it creates a delta.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     */
+    /** An operation with the writes that its source had seen, from which it creates a delta. */
     public sealed interface Operation<K, V> permits Put, Remove, Clear {
 
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @param time the time of its tag
          * @return the delta to join
          */
@@ -263,21 +228,13 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Puts a value.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param key the key
      * @param value its value
      * @param standing the time of the write, and the writes of the key that the source had seen
      */
     public record Put<K, V>(K key, V value, Standing standing) implements Operation<K, V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param key the key
-         * @param value its value
-         * @param standing the time of the write, and the writes of the key that the source had seen
-         */
+        /** Refuses null. */
         public Put {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(value, "value");
@@ -293,19 +250,12 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Removes a key.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param key the key
      * @param standing the time of the removal, and the writes of the key that the source had seen
      */
     public record Remove<K, V>(K key, Standing standing) implements Operation<K, V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param key the key
-         * @param standing the time of the removal, and the writes of the key that the source had seen
-         */
+        /** Refuses null. */
         public Remove {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(standing, "standing");
@@ -320,17 +270,11 @@ public final class OpLastWriterWinsMap<K, V>
     /**
      * Removes several keys.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param keys the keys, each with the time of its removal and the writes of it that the source had seen; copied
      */
     public record Clear<K, V>(Map<K, Standing> keys) implements Operation<K, V> {
 
-        /**
-         * Copies the map.
-         *
-         * @param keys the keys, each with the time of its removal and the writes of it that the source had seen; copied
-         */
+        /** Copies the map. */
         public Clear {
             keys = Map.copyOf(keys);
         }

@@ -32,8 +32,6 @@ import org.crdt4j.register.LastWriterWinsRegister;
  * the next assignment. In addition to the writes, the state has two numbers for each replica. Values must be immutable. Not thread-safe.
  *
  * <p>Johnson, Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Kulkarni et al., "Logical Physical Clocks", 2014.
- *
- * @param <V> the value
  */
 public final class OpLastWriterWinsRegister<V>
         extends KernelCrdt<
@@ -62,12 +60,7 @@ public final class OpLastWriterWinsRegister<V>
         super(LastWriterWinsRegister.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the value
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <V> OpType<OpLastWriterWinsRegister<V>, Operation<V>, Causal<DotFun<Stamped<V>>>> type() {
         return (OpType<OpLastWriterWinsRegister<V>, Operation<V>, Causal<DotFun<Stamped<V>>>>) (OpType<?, ?, ?>) TYPE;
@@ -92,12 +85,7 @@ public final class OpLastWriterWinsRegister<V>
         return kernel().time();
     }
 
-    /**
-     * Prepares to assign a value with the present time.
-     *
-     * @param value the value
-     * @return the operation
-     */
+    /** Prepares to assign a value with the present time. */
     public Operation<V> assign(V value) {
         return assign(value, EventTime.after(forgottenUntil()));
     }
@@ -105,10 +93,6 @@ public final class OpLastWriterWinsRegister<V>
     /**
      * Prepares to assign a value with a given time, for events that carry their own. If the current value is newer, this write loses to it,
      * at this replica as at all others.
-     *
-     * @param value the value
-     * @param time the time of the event
-     * @return the operation
      */
     public Operation<V> assign(V value, HybridTimestamp time) {
         return assign(value, EventTime.of(time));
@@ -117,9 +101,7 @@ public final class OpLastWriterWinsRegister<V>
     /**
      * Like {@link #assign(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param value the value
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the operation
      */
     public Operation<V> assign(V value, Instant time) {
         return assign(value, HybridTimestamp.of(time));
@@ -143,17 +125,12 @@ public final class OpLastWriterWinsRegister<V>
         return operation.operation().delta(operation.dot(), operation.time());
     }
 
-    /**
-     * An operation with the writes that its source had seen, from which it creates a delta.
-     *
-     * @param <V> the value
-     */
+    /** An operation with the writes that its source had seen, from which it creates a delta. */
     public sealed interface Operation<V> permits Assign, Clear {
 
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @param time the time of its tag
          * @return the delta to join
          */
@@ -163,18 +140,12 @@ public final class OpLastWriterWinsRegister<V>
     /**
      * Assigns a value.
      *
-     * @param <V> the value
      * @param value the value
      * @param standing the time of the write, and the writes that its author had seen
      */
     public record Assign<V>(V value, Standing standing) implements Operation<V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param value the value
-         * @param standing the time of the write, and the writes that its author had seen
-         */
+        /** Refuses null. */
         public Assign {
             Objects.requireNonNull(value, "value");
             Objects.requireNonNull(standing, "standing");
@@ -189,16 +160,11 @@ public final class OpLastWriterWinsRegister<V>
     /**
      * Removes the writes that the source had seen.
      *
-     * @param <V> the value
      * @param observed the dots of the writes that its author had seen
      */
     public record Clear<V>(DotSet observed) implements Operation<V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param observed the dots of the writes that its author had seen
-         */
+        /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }

@@ -28,12 +28,7 @@ public final class OpMaxRegister<V extends Comparable<? super V>> extends OpExtr
         super(MaxRegister.type(), Lattice.maxOf());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static <V extends Comparable<? super V>>
             OpType<OpMaxRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-max-register", MaxRegister.<V>type(), OpMaxRegister::new, Assign.format());

@@ -27,12 +27,7 @@ public final class OpMinRegister<V extends Comparable<? super V>> extends OpExtr
         super(MinRegister.type(), Lattice.minOf());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static <V extends Comparable<? super V>>
             OpType<OpMinRegister<V>, Assign<V>, LatticeValue<Optional<V>>> type() {
         return new OpType<>("op-min-register", MinRegister.<V>type(), OpMinRegister::new, Assign.format());

@@ -27,8 +27,6 @@ import org.crdt4j.register.MultiValueRegister;
  * replica; there are no tombstones. Values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <V> the value
  */
 public final class OpMultiValueRegister<V>
         extends KernelCrdt<
@@ -54,12 +52,7 @@ public final class OpMultiValueRegister<V>
         super(MultiValueRegister.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the value
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <V> OpType<OpMultiValueRegister<V>, Operation<V>, Causal<DotFun<V>>> type() {
         return (OpType<OpMultiValueRegister<V>, Operation<V>, Causal<DotFun<V>>>) (OpType<?, ?, ?>) TYPE;
@@ -76,12 +69,7 @@ public final class OpMultiValueRegister<V>
         return kernel().value();
     }
 
-    /**
-     * Prepares to assign a value that replaces all values seen here.
-     *
-     * @param value the value
-     * @return the operation
-     */
+    /** Prepares to assign a value that replaces all values seen here. */
     public Operation<V> assign(V value) {
         return new Assign<>(value, dotsIn(storeOf(kernel())));
     }
@@ -100,17 +88,12 @@ public final class OpMultiValueRegister<V>
         return operation.operation().delta(operation.dot());
     }
 
-    /**
-     * An operation with the dots that its source had seen, from which it creates a delta.
-     *
-     * @param <V> the value
-     */
+    /** An operation with the dots that its source had seen, from which it creates a delta. */
     public sealed interface Operation<V> permits Assign, Clear {
 
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @return the delta to join
          */
         Causal<DotFun<V>> delta(Dot dot);
@@ -119,18 +102,12 @@ public final class OpMultiValueRegister<V>
     /**
      * Assigns a value and replaces those that the source had seen.
      *
-     * @param <V> the value
      * @param value the value
      * @param observed the dots of the values that its author had seen
      */
     public record Assign<V>(V value, DotSet observed) implements Operation<V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param value the value
-         * @param observed the dots of the values that its author had seen
-         */
+        /** Refuses null. */
         public Assign {
             Objects.requireNonNull(value, "value");
             Objects.requireNonNull(observed, "observed");
@@ -145,16 +122,11 @@ public final class OpMultiValueRegister<V>
     /**
      * Removes the values that the source had seen.
      *
-     * @param <V> the value
      * @param observed the dots of the values that its author had seen
      */
     public record Clear<V>(DotSet observed) implements Operation<V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param observed the dots of the values that its author had seen
-         */
+        /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }

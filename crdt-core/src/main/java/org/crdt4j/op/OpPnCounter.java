@@ -28,11 +28,7 @@ public final class OpPnCounter extends OpCounter {
     /** Creates a counter at 0. */
     public OpPnCounter() {}
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static OpType<OpPnCounter, Add, Sums> type() {
         return TYPE;
     }
@@ -41,18 +37,13 @@ public final class OpPnCounter extends OpCounter {
      * Prepares to add a number.
      *
      * @param amount the number to add; negative to subtract
-     * @return the operation
      */
     @Override
     public Add increment(long amount) {
         return new Add(amount);
     }
 
-    /**
-     * Prepares to subtract 1.
-     *
-     * @return the operation
-     */
+    /** Prepares to subtract 1. */
     public Add decrement() {
         return decrement(1);
     }
@@ -61,7 +52,6 @@ public final class OpPnCounter extends OpCounter {
      * Prepares to subtract a number.
      *
      * @param amount the number to subtract; negative to add
-     * @return the operation
      * @throws ArithmeticException if the amount is {@link Long#MIN_VALUE}, which cannot be negated
      */
     public Add decrement(long amount) {

@@ -30,8 +30,6 @@ import org.crdt4j.set.RemoveWinsSet;
  * the set. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <E> the elements
  */
 public final class OpRemoveWinsSet<E>
         extends OpSet<E, RemoveWinsSet<E>, Causal<DotMap<E, RemoveWins>>, OpRemoveWinsSet.Operation<E>> {
@@ -68,12 +66,7 @@ public final class OpRemoveWinsSet<E>
         super(RemoveWinsSet.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpRemoveWinsSet<E>, Operation<E>, Causal<DotMap<E, RemoveWins>>> type() {
         return (OpType<OpRemoveWinsSet<E>, Operation<E>, Causal<DotMap<E, RemoveWins>>>) (OpType<?, ?, ?>) TYPE;
@@ -82,9 +75,6 @@ public final class OpRemoveWinsSet<E>
     /**
      * Prepares to add an element; a concurrent remove wins against this. Adding an element that is already present has an effect too: the
      * element then survives a concurrent {@link #clear}.
-     *
-     * @param element the element
-     * @return the operation
      */
     public Operation<E> add(E element) {
         return new Add<>(element, observed(element));
@@ -92,9 +82,6 @@ public final class OpRemoveWinsSet<E>
 
     /**
      * Prepares to remove an element, whether it is present or not. This wins against adds that this replica has not seen yet.
-     *
-     * @param element the element
-     * @return the operation
      */
     public Operation<E> remove(E element) {
         return new Remove<>(element, observed(element));
@@ -130,37 +117,21 @@ public final class OpRemoveWinsSet<E>
         return operation.operation().delta(operation.dot());
     }
 
-    /**
-     * An operation with the dots that its source had seen, from which it creates a delta.
-     *
-     * @param <E> the elements
-     */
+    /** An operation with the dots that its source had seen, from which it creates a delta. */
     public sealed interface Operation<E> permits Add, Remove, Clear, Forget {
 
         /**
          * Returns the effect of the operation.
          *
-         * @param dot the dot of the operation
          * @return the delta to join
          */
         Causal<DotMap<E, RemoveWins>> delta(Dot dot);
     }
 
-    /**
-     * Adds an element and replaces the adds and removes of it that the source had seen.
-     *
-     * @param <E> the elements
-     * @param element the element
-     * @param observed the dots of its adds and removes that the source had seen
-     */
+    /** Adds an element and replaces the adds and removes of it that the source had seen. */
     public record Add<E>(E element, DotSet observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param element the element
-         * @param observed the dots of its adds and removes that the source had seen
-         */
+        /** Refuses null. */
         public Add {
             Objects.requireNonNull(element, "element");
             Objects.requireNonNull(observed, "observed");
@@ -172,21 +143,10 @@ public final class OpRemoveWinsSet<E>
         }
     }
 
-    /**
-     * Removes an element and replaces the adds and removes of it that the source had seen.
-     *
-     * @param <E> the elements
-     * @param element the element
-     * @param observed the dots of its adds and removes that the source had seen
-     */
+    /** Removes an element and replaces the adds and removes of it that the source had seen. */
     public record Remove<E>(E element, DotSet observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param element the element
-         * @param observed the dots of its adds and removes that the source had seen
-         */
+        /** Refuses null. */
         public Remove {
             Objects.requireNonNull(element, "element");
             Objects.requireNonNull(observed, "observed");
@@ -201,16 +161,11 @@ public final class OpRemoveWinsSet<E>
     /**
      * Cancels all adds and removes that the source had seen.
      *
-     * @param <E> the elements
      * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
      */
     public record Clear<E>(CausalContext observed) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param observed everything that the source had seen; every receiver has seen it too when this operation is delivered
-         */
+        /** Refuses null. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }
@@ -224,16 +179,11 @@ public final class OpRemoveWinsSet<E>
     /**
      * Drops tombstones.
      *
-     * @param <E> the elements
      * @param tombstones the absent elements with their latest events
      */
     public record Forget<E>(DotMap<E, RemoveWins> tombstones) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param tombstones the absent elements with their latest events
-         */
+        /** Refuses null. */
         public Forget {
             Objects.requireNonNull(tombstones, "tombstones");
         }

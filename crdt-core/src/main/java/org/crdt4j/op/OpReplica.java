@@ -161,20 +161,12 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
         return first;
     }
 
-    /**
-     * Returns the identity of this replica.
-     *
-     * @return the identity
-     */
+    /** Returns the identity of this replica. */
     public ReplicaId replica() {
         return delivery.replica();
     }
 
-    /**
-     * Returns the version of the operations in effect here.
-     *
-     * @return the version
-     */
+    /** Returns the version of the operations in effect here. */
     public VersionVector delivered() {
         return delivery.delivered();
     }
@@ -184,11 +176,7 @@ public final class OpReplica<T extends OpCrdt<O, ?, ?>, O> {
         return delivery.origins.get(origin).delivered;
     }
 
-    /**
-     * Returns the number of operations that have arrived and cannot take effect yet.
-     *
-     * @return the number of pending operations
-     */
+    /** Returns the number of operations that have arrived and cannot take effect yet. */
     public int pending() {
         return delivery.pending();
     }

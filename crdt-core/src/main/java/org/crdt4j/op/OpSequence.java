@@ -20,8 +20,6 @@ import org.crdt4j.sequence.SequenceStore;
  * Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
- *
- * @param <E> the elements
  */
 public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListChange<E>> {
 
@@ -33,22 +31,13 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
         super(Sequence.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpSequence<E>, SequenceOperation, Causal<SequenceStore>> type() {
         return (OpType<OpSequence<E>, SequenceOperation, Causal<SequenceStore>>) (OpType<?, ?, ?>) TYPE;
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of elements. */
     public int size() {
         return kernel().size();
     }
@@ -70,12 +59,7 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
         return kernel().value();
     }
 
-    /**
-     * Prepares to add an element at the end.
-     *
-     * @param element the element
-     * @return the operation
-     */
+    /** Prepares to add an element at the end. */
     public SequenceOperation add(E element) {
         return add(size(), element);
     }
@@ -84,8 +68,6 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      * Prepares to insert an element.
      *
      * @param index the index of the element before which it is inserted, or the size for the end
-     * @param element the element
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public SequenceOperation add(int index, E element) {
@@ -96,8 +78,6 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      * Prepares to insert several elements, which stay adjacent.
      *
      * @param index the index of the element before which they are inserted, or the size for the end
-     * @param elements the elements
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public SequenceOperation addAll(int index, Collection<? extends E> elements) {
@@ -107,8 +87,6 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
     /**
      * Prepares to remove an element.
      *
-     * @param index the index of the element
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public SequenceOperation remove(int index) {
@@ -120,7 +98,6 @@ public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListCha
      *
      * @param start the index of the first element
      * @param end the index after the last element
-     * @return the operation
      * @throws IndexOutOfBoundsException if the range is invalid
      */
     public SequenceOperation removeRange(int start, int end) {

@@ -28,7 +28,6 @@ public abstract sealed class OpSet<E, T extends Crdt<D, SetChange<E>> & Readable
     /**
      * Returns whether an element is in the set.
      *
-     * @param element the element
      * @return whether it is present
      */
     public boolean contains(Object element) {

@@ -31,11 +31,7 @@ public final class OpText extends SequenceOperations<Text, TextChange> {
         super(Text.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static OpType<OpText, SequenceOperation, Causal<SequenceStore>> type() {
         return TYPE;
     }
@@ -59,8 +55,6 @@ public final class OpText extends SequenceOperations<Text, TextChange> {
      * Prepares to insert text.
      *
      * @param index the index of the unit before which it is inserted, or the length for the end
-     * @param text the text to insert
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
@@ -71,8 +65,6 @@ public final class OpText extends SequenceOperations<Text, TextChange> {
     /**
      * Prepares to add text at the end.
      *
-     * @param text the text to add
-     * @return the operation
      * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public SequenceOperation append(CharSequence text) {
@@ -84,7 +76,6 @@ public final class OpText extends SequenceOperations<Text, TextChange> {
      *
      * @param start the index of the first unit
      * @param end the index after the last unit
-     * @return the operation
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */

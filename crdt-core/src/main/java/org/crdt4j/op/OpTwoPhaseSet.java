@@ -22,8 +22,6 @@ import org.crdt4j.set.TwoPhaseSet.Phases;
  * {@code equals} and {@code hashCode} and must not be changed while they are in the set. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <E> the elements
  */
 public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, OpTwoPhaseSet.Operation<E>> {
 
@@ -40,12 +38,7 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         super(TwoPhaseSet.type());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> OpType<OpTwoPhaseSet<E>, Operation<E>, Phases<E>> type() {
         return (OpType<OpTwoPhaseSet<E>, Operation<E>, Phases<E>>) (OpType<?, ?, ?>) TYPE;
@@ -54,7 +47,6 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
     /**
      * Returns whether an element was removed and can never be added again.
      *
-     * @param element the element
      * @return whether it was removed, whether it had been present or not
      */
     public boolean isRemoved(Object element) {
@@ -64,29 +56,18 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
     /**
      * Prepares to add an element, unless it was removed before.
      *
-     * @param element the element
      * @return the operation; it has no effect if the element is already present or was removed
      */
     public Operation<E> add(E element) {
         return new Add<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
 
-    /**
-     * Prepares to add several elements in one operation. It has no effect on those that were removed.
-     *
-     * @param elements the elements
-     * @return the operation
-     */
+    /** Prepares to add several elements in one operation. It has no effect on those that were removed. */
     public Operation<E> addAll(Collection<? extends E> elements) {
         return new Add<>(Elements.copyOf(elements));
     }
 
-    /**
-     * Prepares to remove an element permanently, whether it is present or not.
-     *
-     * @param element the element
-     * @return the operation
-     */
+    /** Prepares to remove an element permanently, whether it is present or not. */
     public Operation<E> remove(E element) {
         return new Remove<>(Elements.of(Objects.requireNonNull(element, "element")));
     }
@@ -105,11 +86,7 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         return operation.operation().delta();
     }
 
-    /**
-     * An operation: moves elements to a phase.
-     *
-     * @param <E> the elements
-     */
+    /** An operation: moves elements to a phase. */
     public sealed interface Operation<E> permits Add, Remove {
 
         /**
@@ -120,19 +97,10 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         Phases<E> delta();
     }
 
-    /**
-     * Adds elements, except those that were removed.
-     *
-     * @param <E> the elements
-     * @param elements the elements to add
-     */
+    /** Adds elements, except those that were removed. */
     public record Add<E>(Elements<E> elements) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param elements the elements to add
-         */
+        /** Refuses null. */
         public Add {
             Objects.requireNonNull(elements, "elements");
         }
@@ -143,19 +111,10 @@ public final class OpTwoPhaseSet<E> extends OpSet<E, TwoPhaseSet<E>, Phases<E>, 
         }
     }
 
-    /**
-     * Removes elements permanently.
-     *
-     * @param <E> the elements
-     * @param elements the elements to remove
-     */
+    /** Removes elements permanently. */
     public record Remove<E>(Elements<E> elements) implements Operation<E> {
 
-        /**
-         * Refuses null.
-         *
-         * @param elements the elements to remove
-         */
+        /** Refuses null. */
         public Remove {
             Objects.requireNonNull(elements, "elements");
         }

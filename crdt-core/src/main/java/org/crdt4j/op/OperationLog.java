@@ -61,12 +61,7 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
      */
     public record Logged<O>(Dot event, Tagged<O> operation) {
 
-        /**
-         * Refuses null.
-         *
-         * @param event the event of the replica
-         * @param operation the operation, numbered among the operations of this object
-         */
+        /** Refuses null. */
         public Logged {
             Objects.requireNonNull(event, "event");
             Objects.requireNonNull(operation, "operation");
@@ -109,7 +104,6 @@ public final class OperationLog<O, S extends Delta<S>> implements Delta<Operatio
      * @param <S> the states of the type
      * @param base the effect of the earlier operations
      * @param operations the other operations, in any order and with any repetition
-     * @return the log
      */
     public static <O, S extends Delta<S>> OperationLog<O, S> of(Base<S> base, Collection<Logged<O>> operations) {
         Map<Dot, Logged<O>> listed = new TreeMap<>();

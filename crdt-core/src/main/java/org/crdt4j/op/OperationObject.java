@@ -79,7 +79,6 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @param <O> its operations
      * @param <S> its states
      * @param <C> its change reports
-     * @param type the operation-based type
      * @return the type for a replica
      */
     public static <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C>
@@ -115,11 +114,7 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         return object().value();
     }
 
-    /**
-     * Returns the number of operations that have arrived and wait for others.
-     *
-     * @return the number of pending operations
-     */
+    /** Returns the number of operations that have arrived and wait for others. */
     public int pending() {
         Generation<T, O, S, C> existing = present;
         return existing == null ? 0 : existing.delivery.pending();
@@ -148,7 +143,6 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * Creates an operation and applies it.
      *
      * @param prepare calls one of the object's own methods and returns its operation
-     * @return the delta
      */
     public OperationLog<O, S> update(Function<? super T, ? extends O> prepare) {
         Generation<T, O, S, C> now = present();
@@ -252,7 +246,6 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
     /**
      * Returns the offset from which to continue reading a partition, see {@link SourceConsumer#position}.
      *
-     * @param source the partition
      * @return the offset after the last event that took effect
      */
     public long position(SourcePartition source) {

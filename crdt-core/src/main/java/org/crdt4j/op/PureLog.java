@@ -273,7 +273,6 @@ public final class PureLog<O> implements Delta<PureLog<O>> {
      *
      * @param <O> the operations
      * @param operation how an operation is written
-     * @return the format
      */
     public static <O> WireFormat<PureLog<O>> format(WireFormat<O> operation) {
         return new PureLogFormat<>(Objects.requireNonNull(operation, "operation"));

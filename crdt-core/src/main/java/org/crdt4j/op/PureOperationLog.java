@@ -71,11 +71,7 @@ public final class PureOperationLog<O, V> implements OpCrdt<O, PureLog<O>, Value
                 name, PureLog.none(), () -> new PureOperationLog<>(specification), format, PureLog.format(format));
     }
 
-    /**
-     * Returns the definition of the type.
-     *
-     * @return the specification
-     */
+    /** Returns the definition of the type. */
     public PureSpecification<O, V> specification() {
         return specification;
     }

@@ -71,7 +71,6 @@ public interface PureSpecification<O, V> {
      * Returns whether an operation that is redundant when stable hides another one, so that the other one has no effect while both are
      * kept. Both are dropped together when both are stable.
      *
-     * @param operation an operation that is redundant when stable
      * @param other another kept operation
      * @return whether they are dropped together; false by default
      */

@@ -38,16 +38,7 @@ public record Saved<O>(
             Formats.byReplica("versions", WireFormat.versionVector());
     private static final WireFormat<Map<ReplicaId, Long>> RETIRED = Formats.byReplica("retirements", Formats.COUNT);
 
-    /**
-     * Copies the list.
-     *
-     * @param replica the identity of the replica
-     * @param delivered the version of the delivered operations
-     * @param dependencies the dependencies of this replica's next operation
-     * @param time the latest time that was created or accepted
-     * @param pending the operations that were accepted and not delivered, by dot
-     * @param stability the tracker of causal stability, empty if stability is not tracked
-     */
+    /** Copies the list. */
     public Saved {
         Objects.requireNonNull(replica, "replica");
         pending = List.copyOf(pending);
@@ -75,7 +66,6 @@ public record Saved<O>(
      *
      * @param <O> the operations
      * @param operation how an operation is written
-     * @return the format
      */
     public static <O> WireFormat<Saved<O>> format(WireFormat<O> operation) {
         WireFormat<Tagged<O>> tagged = Tagged.format(operation);
@@ -146,12 +136,7 @@ public record Saved<O>(
      */
     public record Pending<O>(Tagged<O> operation, int encodedBytes) {
 
-        /**
-         * Refuses null and a negative size.
-         *
-         * @param operation the operation
-         * @param encodedBytes the number of bytes that it counts while it waits
-         */
+        /** Refuses null and a negative size. */
         public Pending {
             Objects.requireNonNull(operation, "operation");
             if (encodedBytes < 0) {

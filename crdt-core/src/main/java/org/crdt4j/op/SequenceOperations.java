@@ -22,11 +22,7 @@ public abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceSt
         super(type);
     }
 
-    /**
-     * Prepares to remove everything that this replica has seen. Concurrent insertions stay, at the beginning.
-     *
-     * @return the operation
-     */
+    /** Prepares to remove everything that this replica has seen. Concurrent insertions stay, at the beginning. */
     public final SequenceOperation clear() {
         return new SequenceOperation.Clear(seen());
     }

@@ -178,7 +178,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * Applies an event that has an id but no place in a log, as an operation of this replica, unless the window contains the id. This is
      * weaker than {@link #accept}: if two consumers process one event before either has joined the other's state, both count it.
      *
-     * @param id the id of the event
      * @param eventTime the event's own time
      * @param prepare calls one of the object's own methods, on the live object, and returns its operation
      * @return {@link EventWindow.Answer#FIRST} if it took effect, otherwise the reason why not; the caller decides what to do with an event
@@ -210,7 +209,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
     /**
      * Returns the offset from which to continue reading after a restart or a reassignment.
      *
-     * @param source the partition
      * @return the offset after the last event that took effect; 0 if the partition is unknown
      */
     public long position(SourcePartition source) {
@@ -222,7 +220,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * accepted, with <strong>the same offset at all consumers</strong>; a consumer that is added later joins the state of another one
      * instead. If two consumers have started at different offsets, their join is refused.
      *
-     * @param source the partition
      * @param offset the first event that counts
      * @throws IllegalStateException if events were already accepted, or if the partition has another start
      */
@@ -264,7 +261,6 @@ public final class SourceConsumer<T extends OpCrdt<O, S, ?>, O, S extends Delta<
      * which only some consumers read aborted events. To skip gaps during an ordered read, call {@code skipTo(source, offset)} before each
      * event is accepted. That takes O(1) if no event waits, and otherwise O(waiting events) for each gap.
      *
-     * @param source the partition
      * @param offset the offset of the next event in the log
      * @return the number of skipped offsets
      */

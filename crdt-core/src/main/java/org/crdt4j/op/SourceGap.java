@@ -12,13 +12,7 @@ import java.util.Objects;
  */
 public record SourceGap(SourcePartition source, long first, long last) {
 
-    /**
-     * Refuses null and an invalid range.
-     *
-     * @param source the partition
-     * @param first the first missing offset
-     * @param last the last missing offset
-     */
+    /** Refuses null and an invalid range. */
     public SourceGap {
         Objects.requireNonNull(source, "source");
         if (first < 0 || last < first) {

@@ -22,13 +22,7 @@ import org.crdt4j.error.LimitExceededException;
  */
 public record SourceId(String topic, int partition, long offset) {
 
-    /**
-     * Refuses places that are out of range.
-     *
-     * @param topic the name of the log
-     * @param partition the number of the partition, from 0
-     * @param offset the offset in the partition, from 0
-     */
+    /** Refuses places that are out of range. */
     public SourceId {
         if (offset < 0 || offset == Long.MAX_VALUE) {
             throw new IllegalArgumentException("an offset is from 0 to 2^63 - 2: " + offset);
@@ -38,11 +32,7 @@ public record SourceId(String topic, int partition, long offset) {
         }
     }
 
-    /**
-     * Returns the partition of the event.
-     *
-     * @return the partition
-     */
+    /** Returns the partition of the event. */
     public SourcePartition source() {
         return new SourcePartition(topic, partition);
     }

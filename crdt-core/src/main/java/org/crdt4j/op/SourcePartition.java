@@ -30,7 +30,6 @@ public record SourcePartition(String topic, int partition) implements Comparable
      * Refuses partitions that are out of range.
      *
      * @param topic the name of the log, at most 1,000 characters
-     * @param partition the number of the partition, from 0
      */
     public SourcePartition {
         Objects.requireNonNull(topic, "topic");
@@ -47,8 +46,6 @@ public record SourcePartition(String topic, int partition) implements Comparable
      *
      * <p>A replica would have to lose its state a billion times to get such an incarnation, so a replica is never mistaken for a partition.
      * Among a million partitions, the probability that any two have the same identity is about 3 in 10^17. Takes a microsecond.
-     *
-     * @return the identity
      */
     public ReplicaId origin() {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * topic.length());

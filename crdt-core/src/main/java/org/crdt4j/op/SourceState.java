@@ -25,14 +25,7 @@ import org.crdt4j.crdt.WireOutput;
 public record SourceState<O, S extends Delta<S>>(
         S state, Saved<O> delivery, Map<SourcePartition, Long> starts, Optional<EventWindow.State> window) {
 
-    /**
-     * Copies the map and refuses null.
-     *
-     * @param state the effect of the events
-     * @param delivery the delivered offset of each partition, and the waiting events
-     * @param starts the known partitions, each with the offset of its first event that counts
-     * @param window the remembered ids, if there is a window
-     */
+    /** Copies the map and refuses null. */
     public SourceState {
         Objects.requireNonNull(state, "state");
         Objects.requireNonNull(delivery, "delivery");
@@ -46,7 +39,6 @@ public record SourceState<O, S extends Delta<S>>(
      * @param <O> the operations
      * @param <S> the states of the object
      * @param type the type of the object
-     * @return the format
      */
     public static <O, S extends Delta<S>> WireFormat<SourceState<O, S>> format(OpType<?, O, S> type) {
         return new Format<>(type.stateFormat(), Saved.format(type.format()));

@@ -28,8 +28,6 @@ public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
     /**
      * Refuses null, and a time that would have to be later than the greatest timestamp.
      *
-     * @param time the time of the operation
-     * @param observed the times of the writes that its author had seen
      * @throws IllegalArgumentException if the operation would have to be later than {@link HybridTimestamp#MAX}
      */
     public Standing {
@@ -74,7 +72,6 @@ public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
      * @param value the value, null for a removal
      * @param dot the dot of the operation
      * @param tagged the time of its tag
-     * @return the delta
      */
     <V> Causal<DotFun<Stamped<V>>> delta(@Nullable V value, Dot dot, HybridTimestamp tagged) {
         /* an operation cannot have seen itself, even if a peer claims it */
@@ -91,11 +88,7 @@ public record Standing(EventTime time, DotFun<HybridTimestamp> observed) {
         return LastWriterWins.delta(before, after, dot);
     }
 
-    /**
-     * Returns the format.
-     *
-     * @return the format
-     */
+    /** Returns the format. */
     static WireFormat<Standing> format() {
         return WireFormat.of(
                 EventTime.format(),

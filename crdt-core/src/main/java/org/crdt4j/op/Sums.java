@@ -121,11 +121,7 @@ public final class Sums implements Delta<Sums> {
         parts.forEach(action);
     }
 
-    /**
-     * Returns the sum over all replicas.
-     *
-     * @return the total
-     */
+    /** Returns the sum over all replicas. */
     public BigInteger total() {
         return parts.values().stream().map(Part::sum).reduce(BigInteger.ZERO, BigInteger::add);
     }
@@ -147,11 +143,7 @@ public final class Sums implements Delta<Sums> {
         return Halving.of(parts, part -> List.of()).stream().map(Sums::new).toList();
     }
 
-    /**
-     * Returns the format of these states.
-     *
-     * @return the format
-     */
+    /** Returns the format of these states. */
     public static WireFormat<Sums> format() {
         return FORMAT;
     }

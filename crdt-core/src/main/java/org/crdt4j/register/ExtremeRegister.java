@@ -9,11 +9,7 @@ import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.ValueChange;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Base class of the registers that keep the greatest or the least of all assigned values.
- *
- * @param <V> the values
- */
+/** Base class of the registers that keep the greatest or the least of all assigned values. */
 public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
         extends LatticeCrdt<LatticeValue<Optional<V>>, ValueChange<Optional<V>>> permits MaxRegister, MinRegister {
 
@@ -38,7 +34,6 @@ public abstract sealed class ExtremeRegister<V extends Comparable<? super V>>
      * Assigns a value. This only has an effect if the value is greater, or less, than the current one.
      *
      * @param value the value; it must be immutable
-     * @return the delta
      */
     public LatticeValue<Optional<V>> assign(V value) {
         Objects.requireNonNull(value, "value");

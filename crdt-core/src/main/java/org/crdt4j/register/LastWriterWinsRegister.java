@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  *
  * <p>Johnson, Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Kulkarni et al., "Logical Physical Clocks", 2014.
- *
- * @param <V> the value
  */
 public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V>>, RegisterChange<V>> {
 
@@ -57,12 +55,7 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the value
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <V> CausalType<LastWriterWinsRegister<V>, DotFun<Stamped<V>>, RegisterChange<V>> type() {
         return (CausalType<LastWriterWinsRegister<V>, DotFun<Stamped<V>>, RegisterChange<V>>)
@@ -89,12 +82,7 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
         return writes.isEmpty() ? Optional.empty() : Optional.of(LastWriterWins.latest(writes));
     }
 
-    /**
-     * Assigns a value with the present time.
-     *
-     * @param value the value
-     * @return the delta
-     */
+    /** Assigns a value with the present time. */
     public Causal<DotFun<Stamped<V>>> assign(V value) {
         return assign(value, replicaContext().nextTimestamp(LastWriterWins.latest(store())));
     }
@@ -102,10 +90,6 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     /**
      * Assigns a value with a given time, for events that carry their own. If the current value is newer, this write loses to it, at this
      * replica as at all others.
-     *
-     * @param value the value
-     * @param time the time of the event
-     * @return the delta
      */
     public Causal<DotFun<Stamped<V>>> assign(V value, HybridTimestamp time) {
         replicaContext().admit(Objects.requireNonNull(value, "value"));
@@ -124,9 +108,7 @@ public final class LastWriterWinsRegister<V> extends CausalCrdt<DotFun<Stamped<V
     /**
      * Like {@link #assign(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param value the value
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<DotFun<Stamped<V>>> assign(V value, Instant time) {
         return assign(value, HybridTimestamp.of(time));

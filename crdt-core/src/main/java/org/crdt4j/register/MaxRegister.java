@@ -37,12 +37,7 @@ public final class MaxRegister<V extends Comparable<? super V>> extends ExtremeR
         super(Lattice.maxOf());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static <V extends Comparable<? super V>>
             CrdtType<MaxRegister<V>, LatticeValue<Optional<V>>, ValueChange<Optional<V>>> type() {
         Lattice<Optional<V>> lattice = Lattice.maxOf();

@@ -37,12 +37,7 @@ public final class MinRegister<V extends Comparable<? super V>> extends ExtremeR
         super(Lattice.minOf());
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the values
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static <V extends Comparable<? super V>>
             CrdtType<MinRegister<V>, LatticeValue<Optional<V>>, ValueChange<Optional<V>>> type() {
         Lattice<Optional<V>> lattice = Lattice.minOf();

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * Values must be immutable. Not thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <V> the value
  */
 public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChange<Set<V>>> {
 
@@ -50,12 +48,7 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <V> the value
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <V> CausalType<MultiValueRegister<V>, DotFun<V>, ValueChange<Set<V>>> type() {
         return (CausalType<MultiValueRegister<V>, DotFun<V>, ValueChange<Set<V>>>) (CausalType<?, ?, ?>) TYPE;
@@ -76,12 +69,7 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
         return Collections.unmodifiableSet(new LinkedHashSet<>(store.values()));
     }
 
-    /**
-     * Assigns a value that replaces all values seen here.
-     *
-     * @param value the value
-     * @return the delta
-     */
+    /** Assigns a value that replaces all values seen here. */
     public Causal<DotFun<V>> assign(V value) {
         replicaContext().admit(Objects.requireNonNull(value, "value"));
         Dot dot = replicaContext().nextDot();

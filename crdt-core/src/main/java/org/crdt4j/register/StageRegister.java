@@ -27,11 +27,7 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
 
     private final Stages stages;
 
-    /**
-     * Creates a register in the first stage.
-     *
-     * @param stages the stages
-     */
+    /** Creates a register in the first stage. */
     public StageRegister(Stages stages) {
         super(new LatticeValue<>(stages.bottom(), stages));
         this.stages = stages;
@@ -77,7 +73,6 @@ public final class StageRegister extends LatticeCrdt<LatticeValue<String>, Value
      * Advances to a stage, or, if that is on another path than the current one, to the first stage after both.
      *
      * @param stage its name
-     * @return the delta
      * @throws IllegalArgumentException if there is no such stage
      */
     public LatticeValue<String> advance(String stage) {

@@ -40,11 +40,7 @@ public final class Stages implements Lattice<String> {
         this.joins = joins;
     }
 
-    /**
-     * Creates a builder without stages.
-     *
-     * @return a builder
-     */
+    /** Creates a builder without stages. */
     public static Builder builder() {
         return new Builder();
     }
@@ -127,7 +123,6 @@ public final class Stages implements Lattice<String> {
          * Declares stages that follow one another. Stages with the same name on several paths are the same stage.
          *
          * @param stages their names, in order; at least one
-         * @return this builder
          */
         public Builder path(String... stages) {
             if (stages.length == 0) {

@@ -129,18 +129,12 @@ public final class BuiltinTypes {
     /**
      * Returns the types without children or parameters. Replicas also know observed-remove maps of any causal type, distinct counts of any
      * precision and Bloom filters of any size.
-     *
-     * @return the types
      */
     public static List<CrdtType<?, ?, ?>> all() {
         return List.copyOf(TYPES.values());
     }
 
-    /**
-     * Returns the operation-based types without parameters.
-     *
-     * @return the types
-     */
+    /** Returns the operation-based types without parameters. */
     public static List<OpType<?, ?, ?>> operationBased() {
         return OPERATION_BASED;
     }

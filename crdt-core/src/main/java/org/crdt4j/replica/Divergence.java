@@ -17,13 +17,7 @@ import org.crdt4j.causality.VersionVector;
  */
 public record Divergence(ReplicaId peer, VersionVector version, List<Difference> differences) {
 
-    /**
-     * Copies the list.
-     *
-     * @param peer the other replica
-     * @param version the version of both replicas
-     * @param differences the objects that differ, by name; a long list is split over several alarms
-     */
+    /** Copies the list. */
     public Divergence {
         differences = List.copyOf(differences);
     }

@@ -67,7 +67,6 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
      * position come after it. A {@link Cursor} can be sent and stored as a string.
      *
      * @param index the position, from 0 to the number of elements
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair
      */
@@ -79,7 +78,6 @@ public abstract sealed class EditHandle<T extends Crdt<?, C> & Editable, V, C> e
      * Returns a cursor that is attached to the element after it. Use it for the start of a selection, and {@link #cursor} for the end.
      *
      * @param index the position, from 0 to the number of elements
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair
      */

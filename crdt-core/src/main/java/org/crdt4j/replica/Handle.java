@@ -38,11 +38,7 @@ public abstract sealed class Handle<V, C>
         this.object = object;
     }
 
-    /**
-     * Returns the name of the object.
-     *
-     * @return the name
-     */
+    /** Returns the name of the object. */
     public final String name() {
         return object.name();
     }
@@ -51,7 +47,6 @@ public abstract sealed class Handle<V, C>
      * Calls a listener with each change, local or from a peer, exactly once and in order.
      *
      * @param listener receives the changes; called outside of any lock, see {@link ListenerCalls}; exceptions are logged and counted, and have no other effect
-     * @return ends it
      */
     public final Subscription onChange(Consumer<? super ObjectChange<C>> listener) {
         return object.onChange(listener);
@@ -62,7 +57,6 @@ public abstract sealed class Handle<V, C>
      *
      * @param first receives the current value
      * @param listener receives the later changes; both are called outside of any lock
-     * @return ends it
      */
     @SuppressWarnings("unchecked")
     public final Subscription onChange(Consumer<? super V> first, Consumer<? super ObjectChange<C>> listener) {

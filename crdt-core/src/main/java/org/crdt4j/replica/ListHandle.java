@@ -29,7 +29,6 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     /**
      * Adds an element at the end.
      *
-     * @param element the element
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public final void add(E element) {
@@ -40,7 +39,6 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      * Inserts an element.
      *
      * @param index the position, from 0 to the size
-     * @param element the element
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the codec does not know its class
      */
@@ -51,7 +49,6 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
     /**
      * Adds several elements at the end, which stay adjacent.
      *
-     * @param elements the elements
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is added
      */
     public final void addAll(Collection<? extends E> elements) {
@@ -63,7 +60,6 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      * Removes an element.
      *
      * @param index the index, from 0
-     * @return the element
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public final E remove(int index) {
@@ -90,18 +86,13 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
      * Returns the element at an index.
      *
      * @param index the index, from 0
-     * @return the element
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public final E get(int index) {
         return object().ask(list -> list.get(index));
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the current size
-     */
+    /** Returns the number of elements. */
     public final int size() {
         return object().ask(EditableList::size);
     }
@@ -155,11 +146,7 @@ public abstract sealed class ListHandle<T extends Crdt<?, ListChange<E>> & Edita
         return shared().iterator();
     }
 
-    /**
-     * Returns a stream over a snapshot of the elements.
-     *
-     * @return the stream
-     */
+    /** Returns a stream over a snapshot of the elements. */
     public final Stream<E> stream() {
         return shared().stream();
     }

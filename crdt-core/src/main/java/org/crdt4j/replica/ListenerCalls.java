@@ -32,7 +32,6 @@ public final class ListenerCalls {
      * GossipNode does this itself. Has no effect if the replica has a {@link ReplicaBuilder#listenerExecutor}.
      *
      * @param executor makes the calls; it gets one task at a time
-     * @return ends it
      */
     public Subscription forPeersBy(Executor executor) {
         return calls.forPeersBy(Objects.requireNonNull(executor, "executor"));

@@ -29,12 +29,7 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
      */
     public abstract Map<K, V> view();
 
-    /**
-     * Returns whether a key is present.
-     *
-     * @param key the key
-     * @return whether it is
-     */
+    /** Returns whether a key is present. */
     public boolean containsKey(Object key) {
         return view().containsKey(Objects.requireNonNull(key, "key"));
     }
@@ -42,7 +37,6 @@ public abstract sealed class MapHandle<K, V, C> extends Handle<Map<K, V>, MapCha
     /**
      * Returns the value of a key, or a default. Nothing is written, so the default cannot replace a value of another replica.
      *
-     * @param key the key
      * @param otherwise the result if the key is absent
      * @return the current value, or the default
      */

@@ -197,7 +197,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * Returns a builder for a replica.
      *
      * @param name a display name without control characters; it need not be unique
-     * @return a builder
      */
     public static ReplicaBuilder builder(String name) {
         return new ReplicaBuilder(name);
@@ -211,8 +210,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /**
      * Returns the unique identity. A replica takes a new one, and keeps all its data, when it learns that it was {@linkplain #retire
      * retired}, or that peers know other events of this identity. {@link ReplicaStats#identities} counts these changes.
-     *
-     * @return the identity
      */
     public ReplicaId id() {
         return state.id();
@@ -272,9 +269,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * });
      * }</pre>
      *
-     * @param <R> the result
      * @param changes changes objects that it gets from the transaction, and returns the result, which must not be one of these objects
-     * @return the result
      */
     public <R> R updateAndGet(Function<? super Transaction, ? extends R> changes) {
         List<R> result = new ArrayList<>(1);
@@ -287,8 +282,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      *
      * <p>It covers all local changes, but not a change that has arrived ahead of a missing one. For what a user has read, take a {@link
      * #readToken}.
-     *
-     * @return the version
      */
     public VersionVector version() {
         synchronized (lock) {
@@ -328,8 +321,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /**
      * Returns a message that summarises this replica's state. Sending it to a peer at intervals is enough to bring every change to every
      * replica. Also drops objects that have been empty for longer than the retention.
-     *
-     * @return the message
      */
     public byte[] digest() {
         return replicaLock.changing(
@@ -343,7 +334,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /**
      * Receives any message of a peer.
      *
-     * @param message the bytes
      * @return the replies for that peer, and whether to forward the message
      * @throws CrdtException if the message is refused; nothing is changed
      */
@@ -421,7 +411,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      *
      * @param prefix the prefix of the names; empty for all objects
      * @param listener receives the changes; called outside of any lock; exceptions are counted and have no other effect
-     * @return ends it
      */
     public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
         return replicaLock.changing(() -> listeners.add(prefix, null, listener));
@@ -433,7 +422,6 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @param prefix the prefix of the names; empty for all objects
      * @param first receives the current values by name, sorted, without empty objects
      * @param listener receives the later changes; both are called outside of any lock
-     * @return ends it
      */
     public Subscription onChange(
             String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {

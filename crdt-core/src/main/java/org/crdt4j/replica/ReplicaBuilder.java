@@ -61,7 +61,6 @@ public final class ReplicaBuilder {
      * can be a copy that was not recognised.
      *
      * @param newId an identity that no other replica has, and that was never used by a replica that lost events
-     * @return this builder
      */
     public ReplicaBuilder id(ReplicaId newId) {
         id = Objects.requireNonNull(newId, "id");
@@ -73,19 +72,13 @@ public final class ReplicaBuilder {
      * replica's messages and stored data; other replicas need not do the same.
      *
      * @param newCodec the codec; all replicas need the same registrations
-     * @return this builder
      */
     public ReplicaBuilder codec(Codec newCodec) {
         codec = Objects.requireNonNull(newCodec, "codec");
         return this;
     }
 
-    /**
-     * Registers a type of your own, or a map of one.
-     *
-     * @param type the type
-     * @return this builder
-     */
+    /** Registers a type of your own, or a map of one. */
     public ReplicaBuilder type(CrdtType<?, ?, ?> type) {
         types.add(Objects.requireNonNull(type, "type"));
         return this;
@@ -95,7 +88,6 @@ public final class ReplicaBuilder {
      * Sets the storage of the replica. By default the data is only in memory.
      *
      * @param newStorage the storage, which then belongs to this replica
-     * @return this builder
      */
     public ReplicaBuilder storage(Storage newStorage) {
         storage = Objects.requireNonNull(newStorage, "storage");
@@ -106,7 +98,6 @@ public final class ReplicaBuilder {
      * Sets the wall clock; by default the system clock.
      *
      * @param newTime the clock
-     * @return this builder
      */
     public ReplicaBuilder time(InstantSource newTime) {
         time = Objects.requireNonNull(newTime, "time");
@@ -118,7 +109,6 @@ public final class ReplicaBuilder {
      * which stops while the machine is suspended.
      *
      * @param newTicker the clock, in nanoseconds since any fixed time; it must never go back
-     * @return this builder
      */
     public ReplicaBuilder ticker(LongSupplier newTicker) {
         ticker = Objects.requireNonNull(newTicker, "ticker");
@@ -131,7 +121,6 @@ public final class ReplicaBuilder {
      * a change calls its listeners, see {@link ListenerCalls}.
      *
      * @param newListenerExecutor makes the calls; it gets one task at a time, so even a pool calls listeners sequentially
-     * @return this builder
      */
     public ReplicaBuilder listenerExecutor(Executor newListenerExecutor) {
         listenerExecutor = Objects.requireNonNull(newListenerExecutor, "listenerExecutor");
@@ -142,7 +131,6 @@ public final class ReplicaBuilder {
      * Sets the source of new identities, for reproducible simulations. The default is the system's secure random generator.
      *
      * @param newRandom the source; no two replicas may draw the same identities
-     * @return this builder
      */
     public ReplicaBuilder random(RandomGenerator newRandom) {
         Objects.requireNonNull(newRandom, "random");
@@ -155,7 +143,6 @@ public final class ReplicaBuilder {
      * the future wins against all others until that time. Correct the clock instead.
      *
      * @param newMaxSkew the limit
-     * @return this builder
      */
     public ReplicaBuilder maxSkew(Duration newMaxSkew) {
         maxSkew = Objects.requireNonNull(newMaxSkew, "maxSkew");
@@ -167,7 +154,6 @@ public final class ReplicaBuilder {
      * no data is lost.
      *
      * @param newRetention the time
-     * @return this builder
      */
     public ReplicaBuilder retention(Duration newRetention) {
         Duration longest = Duration.ofMillis(Long.MAX_VALUE);
@@ -180,7 +166,6 @@ public final class ReplicaBuilder {
      * encrypts anything.
      *
      * @param key the key; 0 by default
-     * @return this builder
      */
     public ReplicaBuilder fingerprintKey(long key) {
         clusterSecret = key;
@@ -191,7 +176,6 @@ public final class ReplicaBuilder {
      * Sets the {@linkplain #fingerprintKey key of the fingerprints}.
      *
      * @param newClusterSecret the key
-     * @return this builder
      * @deprecated It protects nothing, despite its name. Use {@link #fingerprintKey}; to protect a cluster, use {@code secret} or
      *     {@code tls} of the node's builder.
      */
@@ -223,7 +207,6 @@ public final class ReplicaBuilder {
     /**
      * Opens the replica and restores the content of its storage. If that fails, the storage is closed.
      *
-     * @return the replica
      * @throws CrdtException if the stored data is damaged
      * @throws IllegalArgumentException if the storage belongs to another identity, see {@link #id}
      * @throws IllegalStateException if another replica is using the storage; that replica is not affected

@@ -68,7 +68,6 @@ public sealed interface ReplicaExchange permits Replica {
      * later.
      *
      * @param sink receives the bytes; called outside of any lock
-     * @return ends it
      */
     Subscription onPush(Consumer<byte[]> sink);
 
@@ -78,7 +77,6 @@ public sealed interface ReplicaExchange permits Replica {
      * changes with an answer. So a restored backup sends no event under a number that peers know for another change.
      *
      * @param sink receives the bytes; called outside of any lock
-     * @return ends it
      */
     Subscription onConfirmedPush(Consumer<byte[]> sink);
 
@@ -86,7 +84,6 @@ public sealed interface ReplicaExchange permits Replica {
      * Like {@link #onPush}, with the event numbers, for a log that must not lose any change.
      *
      * @param sink receives the changes in order; called outside of any lock
-     * @return ends it
      */
     Subscription onLocalEvent(Consumer<? super LocalEvent> sink);
 
@@ -120,7 +117,6 @@ public sealed interface ReplicaExchange permits Replica {
      * Peers before 0.3.0 report nothing.
      *
      * @param listener receives the object, and an exception of the type with which the peer refused it; called outside of any lock
-     * @return ends it
      */
     Subscription onRefusedByPeer(Consumer<? super Refusal> listener);
 
@@ -130,7 +126,6 @@ public sealed interface ReplicaExchange permits Replica {
      * events, so that what was visible on one side is visible on both; see docs/sync-protocol.md.
      *
      * @param listener receives the alarm; called outside of any lock; exceptions are counted and have no other effect
-     * @return ends it
      */
     Subscription onDivergence(Consumer<? super Divergence> listener);
 
@@ -153,7 +148,6 @@ public sealed interface ReplicaExchange permits Replica {
     /**
      * Merges a file that another replica has written with {@link #exportTo}. No local data is lost, and importing twice changes nothing.
      *
-     * @param file the file
      * @return the refusals of single objects, usually none; everything else was merged
      * @throws org.crdt4j.error.CorruptDataException if the file is not an export, or is damaged or truncated; nothing is changed
      * @throws CrdtException if a message in it is refused, for example one of a newer release; the earlier messages were merged

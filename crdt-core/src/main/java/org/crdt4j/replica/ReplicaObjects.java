@@ -108,7 +108,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
      * Returns a set in which an add wins against a concurrent remove; see {@link AddWinsSet}. For elements with quantities, use a
      * {@link #counterMap}.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -127,7 +126,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
      * Returns a set in which a remove wins against a concurrent add; see {@link RemoveWinsSet}. To drop the tombstones of removed elements,
      * call {@link RemoveWinsSet#forgetRemoves} in an update of {@link #object} with the same name.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -146,7 +144,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
      * Returns a set in which the newest add or remove of an element wins; see {@link LastWriterWinsSet}. For events that carry their own
      * times, use {@link #object}.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -164,7 +161,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a set in which a removed element can never be added again; see {@link TwoPhaseSet}.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -182,7 +178,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a set that only grows.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -225,7 +220,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a register in which the newest write wins.
      *
-     * @param <V> the value
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -236,7 +230,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a register that keeps all concurrent values.
      *
-     * @param <V> the value
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -247,7 +240,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a register that keeps the greatest value; see {@link MaxRegister}.
      *
-     * @param <V> the value
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -258,7 +250,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a register that keeps the least value; see {@link MinRegister}.
      *
-     * @param <V> the value
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -293,8 +284,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a map in which the newest write of a key wins.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -305,8 +294,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a map whose entries expire unless they are renewed within their lease.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -317,8 +304,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a map from keys to sets of values, in which a put wins against a concurrent remove.
      *
-     * @param <K> the keys
-     * @param <V> the values
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -329,7 +314,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
     /**
      * Returns a map with a counter for each key, such as a cart with quantities or votes by candidate.
      *
-     * @param <K> the keys
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -377,7 +361,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
      * Returns a list that several users can edit concurrently. To move elements, use a {@link #movableList}: here, two concurrent moves of an
      * element duplicate it.
      *
-     * @param <E> the elements
      * @param object its name
      * @return a handle; the object is not created until it is used
      */
@@ -469,7 +452,6 @@ public sealed interface ReplicaObjects permits Replica, Transaction, RoutedObjec
      * @param <S> its states; they are inferred
      * @param <C> its change reports
      * @param object its name
-     * @param type the operation-based type
      * @return a handle; the object is not created until it is used
      */
     default <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> ReplicatedOperations<T, O, C> operations(

@@ -58,8 +58,6 @@ public record ReplicaStats(
     /**
      * Returns whether the storage has failed. The replica then refuses all changes until it is reopened; {@link Replica#storageFailure} has
      * the reason.
-     *
-     * @return whether it has
      */
     public boolean hasStorageFailed() {
         return refused.containsKey(STORAGE_FAILURE);

@@ -49,7 +49,6 @@ public final class ReplicatedBloomFilter extends SketchHandle<BloomFilter> {
     /**
      * Returns whether a byte array was possibly added.
      *
-     * @param element the bytes
      * @return false if this replica has certainly not seen it added
      */
     public boolean mightContain(byte[] element) {

@@ -102,11 +102,7 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
         object.update(counter -> counter.transfer(amount, to));
     }
 
-    /**
-     * Returns the rights that this replica can use or transfer now.
-     *
-     * @return its rights
-     */
+    /** Returns the rights that this replica can use or transfer now. */
     public BigInteger ownRights() {
         return object.ask(BoundedCounter::ownRights);
     }

@@ -69,7 +69,6 @@ public final class ReplicatedConfirmationSet<P> extends Handle<Confirmation<P>, 
     /**
      * Confirms on behalf of a participant.
      *
-     * @param participant the participant
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void confirm(P participant) {

@@ -33,7 +33,6 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     /**
      * Returns the count of a key.
      *
-     * @param key the key
      * @return the count, 0 if the key is absent
      * @throws ArithmeticException if it does not fit into a {@code long}; then use {@link #view}
      */
@@ -45,7 +44,6 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     /**
      * Adds one to the count of a key.
      *
-     * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
      * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; the count is then unchanged
      */
@@ -56,7 +54,6 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     /**
      * Subtracts one from the count of a key.
      *
-     * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
      * @throws ArithmeticException if this replica's running total of the key would not fit into a {@code long}; the count is then unchanged
      */
@@ -67,7 +64,6 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
     /**
      * Subtracts a number from the count of a key.
      *
-     * @param key the key
      * @param amount how many
      */
     public void decrement(K key, long amount) {
@@ -87,11 +83,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
         object.apply(map -> map.increment(key, amount), isShort);
     }
 
-    /**
-     * Removes a key with all counts seen here; concurrent counts stay.
-     *
-     * @param key the key
-     */
+    /** Removes a key with all counts seen here; concurrent counts stay. */
     public void remove(K key) {
         Objects.requireNonNull(key, "key");
         object.update(map -> map.remove(key));
@@ -102,11 +94,7 @@ public final class ReplicatedCounterMap<K> extends MapHandle<K, BigInteger, Valu
         object.update(CounterMap::clear);
     }
 
-    /**
-     * Returns the number of keys.
-     *
-     * @return the current size
-     */
+    /** Returns the number of keys. */
     public int size() {
         return object.ask(CounterMap::size);
     }

@@ -119,7 +119,6 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
      * path} does not.
      *
      * @param <R> the record
-     * @param type its class
      * @param change creates the new record from the current one; it may only read the replica
      * @throws IllegalArgumentException as {@link #write(Record)} does
      * @throws ArithmeticException as {@link #write(Record)} does

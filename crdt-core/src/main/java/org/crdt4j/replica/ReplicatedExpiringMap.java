@@ -31,8 +31,6 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     /**
      * Puts a value that expires unless it is renewed within its lease.
      *
-     * @param key the key
-     * @param value its value
      * @param lease up to 366 days; several times the interval of renewals and of synchronisation
      * @throws IllegalArgumentException if the codec does not know the class of key or value, or the lease is not positive or too long
      */
@@ -45,7 +43,6 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     /**
      * Renews a key: its value is valid for another lease.
      *
-     * @param key the key
      * @return false if the key is absent or has expired here; then put it again
      */
     public boolean renew(K key) {
@@ -60,7 +57,6 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     /**
      * Removes a key with the present time; this wins against older puts and loses against newer ones.
      *
-     * @param key the key
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void remove(K key) {
@@ -94,7 +90,6 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return its current value, empty if the key is absent or has expired here
      */
     public Optional<V> get(Object key) {

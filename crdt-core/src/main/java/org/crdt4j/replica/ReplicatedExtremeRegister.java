@@ -34,7 +34,6 @@ public final class ReplicatedExtremeRegister<V extends Comparable<? super V>>
     /**
      * Assigns a value. This only has an effect if the value is greater, or less, than the current one.
      *
-     * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void assign(V value) {

@@ -32,7 +32,6 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Appends a post with the present time, as an answer to the newest visible posts.
      *
-     * @param item the item to post
      * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class
      */
@@ -44,8 +43,6 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts.
      *
-     * @param item the item to post
-     * @param time the time of the event
      * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, or the time is too far in the future
      */
@@ -58,7 +55,6 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Appends a post with a given time, for events that carry their own, as an answer to the newest visible posts.
      *
-     * @param item the item to post
      * @param time the time of the event, used to the millisecond
      * @return the unique name of the post
      * @throws IllegalArgumentException if the codec does not know the item's class, or the time is before 1970 or too far in the future
@@ -70,7 +66,6 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Appends a post with a given time, as an answer to given posts.
      *
-     * @param item the item to post
      * @param time the time of the event
      * @param after the visible posts that it answers; empty if it answers none
      * @return the unique name of the post
@@ -87,7 +82,6 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
     /**
      * Appends a post with a given time, as an answer to given posts.
      *
-     * @param item the item to post
      * @param time the time of the event, used to the millisecond
      * @param after the visible posts that it answers; empty if it answers none
      * @return the unique name of the post
@@ -98,11 +92,7 @@ public final class ReplicatedLog<E> extends Handle<List<E>, LogChange<E>> implem
         return append(item, HybridTimestamp.of(time), after);
     }
 
-    /**
-     * Returns the number of visible posts.
-     *
-     * @return the current size
-     */
+    /** Returns the number of visible posts. */
     public int size() {
         return object.ask(CausalLog::size);
     }

@@ -43,7 +43,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return its current value, empty if the key is absent
      */
     public Optional<V> get(Object key) {
@@ -54,8 +53,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Puts a value with the present time.
      *
-     * @param key the key
-     * @param value its value
      * @throws IllegalArgumentException if the codec does not know the class of either
      */
     public void put(K key, V value) {
@@ -68,9 +65,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Puts a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
-     * @param key the key
-     * @param value its value
-     * @param time the time of the event
      * @throws IllegalArgumentException if the codec does not know the class of key or value, or the time is too far in the future
      */
     public void put(K key, V value, HybridTimestamp time) {
@@ -83,8 +77,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Puts a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
-     * @param key the key
-     * @param value its value
      * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the class of key or value, or the time is before 1970 or too far in
      *     the future
@@ -116,7 +108,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
      * get the same value. Another replica may have put a value that has not arrived yet; then the newer write wins, as always. So use this
      * where either value is acceptable, as in a cache, and {@link #getOrDefault} for defaults.
      *
-     * @param key the key
      * @param compute computes the value, without a lock; if another thread puts the key meanwhile, its result is discarded
      * @return the existing or the new value
      * @throws IllegalArgumentException if the codec does not know the class of key or value
@@ -135,11 +126,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
         }));
     }
 
-    /**
-     * Removes a key with the present time; this wins against older puts and loses against newer ones.
-     *
-     * @param key the key
-     */
+    /** Removes a key with the present time; this wins against older puts and loses against newer ones. */
     public void remove(K key) {
         object.admission().checkKey(key);
         object.update(map -> map.remove(key));
@@ -148,7 +135,6 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
     /**
      * Removes a key with a given time, for events that carry their own; a newer put stays.
      *
-     * @param key the key
      * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the class of the key, or the time is before 1970 or too far in the
      *     future
@@ -165,11 +151,7 @@ public final class ReplicatedMap<K, V> extends MapHandle<K, V, RegisterChange<V>
         object.update(map -> List.copyOf(map.entries().keySet()).forEach(map::remove));
     }
 
-    /**
-     * Returns the number of keys.
-     *
-     * @return the current size
-     */
+    /** Returns the number of keys. */
     public int size() {
         return object.ask(LastWriterWinsMap::size);
     }

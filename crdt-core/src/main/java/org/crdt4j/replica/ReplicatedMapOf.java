@@ -37,7 +37,6 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     /**
      * Updates a child as one event, and creates it if it is absent.
      *
-     * @param key the key
      * @param mutators calls any number of mutators of the child; it must not keep the child, and may only read the rest of the replica. If
      * it throws, nothing is changed
      * @throws IllegalArgumentException if the codec does not know the class of the key or of a value; nothing is changed
@@ -47,8 +46,6 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
     /**
      * Runs a query on a child.
      *
-     * @param <R> the answer
-     * @param key the key
      * @param query reads from the child; it must neither change it nor keep it
      * @return the result, empty if the key is absent
      */
@@ -82,11 +79,7 @@ public abstract sealed class ReplicatedMapOf<K, T, C> extends MapHandle<K, Objec
         return current();
     }
 
-    /**
-     * Removes a key with all content of its child seen here; concurrent updates stay.
-     *
-     * @param key the key
-     */
+    /** Removes a key with all content of its child seen here; concurrent updates stay. */
     public abstract void remove(K key);
 
     /** Removes every key with all content of the children seen here. */

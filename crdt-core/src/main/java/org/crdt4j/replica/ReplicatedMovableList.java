@@ -20,7 +20,6 @@ public final class ReplicatedMovableList<E> extends ListHandle<MovableList<E>, E
      * Sets the value of an item, which keeps its identity and position.
      *
      * @param index the index, from 0
-     * @param value the value
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the codec does not know its class
      */

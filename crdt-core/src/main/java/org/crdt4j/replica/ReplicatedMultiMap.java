@@ -27,8 +27,6 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     /**
      * Adds a value to those under a key.
      *
-     * @param key the key
-     * @param value the value
      * @throws IllegalArgumentException if the codec does not know the class of either
      */
     public void put(K key, V value) {
@@ -37,23 +35,14 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         object.apply(map -> map.put(key, value));
     }
 
-    /**
-     * Removes a value from a key; a concurrent put of it stays.
-     *
-     * @param key the key
-     * @param value the value
-     */
+    /** Removes a value from a key; a concurrent put of it stays. */
     public void remove(K key, V value) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(value, "value");
         object.update(map -> map.remove(key, value));
     }
 
-    /**
-     * Removes a key with all its values seen here; concurrent puts stay.
-     *
-     * @param key the key
-     */
+    /** Removes a key with all its values seen here; concurrent puts stay. */
     public void removeAll(K key) {
         Objects.requireNonNull(key, "key");
         object.update(map -> map.removeAll(key));
@@ -64,13 +53,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
         object.update(MultiMap::clear);
     }
 
-    /**
-     * Returns whether a value is under a key.
-     *
-     * @param key the key
-     * @param value the value
-     * @return whether it is
-     */
+    /** Returns whether a value is under a key. */
     public boolean contains(Object key, Object value) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(value, "value");
@@ -80,7 +63,6 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
     /**
      * Returns a live view of the values of a key.
      *
-     * @param key the key
      * @return a read-only view, empty while the key is absent; iterators and streams see the values as they were when they were created
      */
     public Set<V> get(Object key) {
@@ -111,11 +93,7 @@ public final class ReplicatedMultiMap<K, V> extends MapHandle<K, Set<V>, SetChan
                 () -> snapshot().keySet());
     }
 
-    /**
-     * Returns the number of pairs of a key and a value.
-     *
-     * @return the current size
-     */
+    /** Returns the number of pairs of a key and a value. */
     public int size() {
         return object.ask(MultiMap::size);
     }

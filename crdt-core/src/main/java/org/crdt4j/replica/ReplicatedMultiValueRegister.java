@@ -33,7 +33,6 @@ public final class ReplicatedMultiValueRegister<V> extends Handle<Set<V>, ValueC
     /**
      * Assigns a value that replaces all values seen here.
      *
-     * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void assign(V value) {

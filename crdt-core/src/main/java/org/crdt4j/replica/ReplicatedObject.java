@@ -40,11 +40,7 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
         this.type = type;
     }
 
-    /**
-     * Returns the name of the object.
-     *
-     * @return the name
-     */
+    /** Returns the name of the object. */
     public String name() {
         return name;
     }
@@ -53,7 +49,6 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
      * Runs a query on the object. The query may read other objects too, and sees all in one consistent state; so it waits for running
      * changes and blocks new ones.
      *
-     * @param <R> the answer
      * @param query reads from the object; it must neither change it nor keep it
      * @return the answer
      */
@@ -159,7 +154,6 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
      * Calls a listener with each change, local or from a peer, exactly once and in order.
      *
      * @param listener receives the changes; called outside of any lock, see {@link ListenerCalls}; exceptions are logged and counted, and have no other effect
-     * @return ends it
      */
     @SuppressWarnings("unchecked")
     public Subscription onChange(Consumer<? super ObjectChange<C>> listener) {
@@ -172,7 +166,6 @@ public final class ReplicatedObject<T extends Crdt<D, C>, D extends Delta<D>, C>
      *
      * @param first receives the current value, as {@link Crdt#value} returns it
      * @param listener receives the later changes
-     * @return ends it
      */
     @SuppressWarnings("unchecked")
     public Subscription onChange(Consumer<Object> first, Consumer<? super ObjectChange<C>> listener) {

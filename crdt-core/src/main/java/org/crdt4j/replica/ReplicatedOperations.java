@@ -56,7 +56,6 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     /**
      * Returns where to continue reading a partition after a restart or a reassignment.
      *
-     * @param source the partition
      * @return the offset after the last event that took effect here, 0 if none did
      */
     public abstract long position(SourcePartition source);
@@ -64,7 +63,6 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
     /**
      * Runs a query on the object.
      *
-     * @param <R> the answer
      * @param query reads from the object; it must neither change it nor keep it
      * @return the answer
      */
@@ -99,11 +97,7 @@ public abstract sealed class ReplicatedOperations<T, O, C> extends Handle<Object
      */
     public abstract long generation();
 
-    /**
-     * Returns the number of received operations that cannot take effect yet.
-     *
-     * @return their number
-     */
+    /** Returns the number of received operations that cannot take effect yet. */
     public abstract int pending();
 
     /**

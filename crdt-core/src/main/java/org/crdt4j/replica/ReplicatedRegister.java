@@ -38,7 +38,6 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     /**
      * Assigns a value with the present time.
      *
-     * @param value the value
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void assign(V value) {
@@ -49,8 +48,6 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     /**
      * Assigns a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
-     * @param value the value
-     * @param time the time of the event
      * @throws IllegalArgumentException if the codec does not know the value's class, or the time is too far in the future
      */
     public void assign(V value, HybridTimestamp time) {
@@ -62,7 +59,6 @@ public final class ReplicatedRegister<V> extends Handle<Optional<V>, RegisterCha
     /**
      * Assigns a value with a given time, for events that carry their own; an older write never replaces a newer one.
      *
-     * @param value the value
      * @param time the time of the event, used to the millisecond
      * @throws IllegalArgumentException if the codec does not know the value's class, or the time is before 1970 or too far in the future
      */

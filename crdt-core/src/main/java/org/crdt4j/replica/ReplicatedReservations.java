@@ -40,7 +40,6 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
      * Adds to the stock with a given time, for events that carry their own.
      *
      * @param units the number of units, at least 1
-     * @param time the time of the event
      * @throws IllegalArgumentException if the units are less than 1, or the time is too far in the future
      */
     public void restock(long units, HybridTimestamp time) {
@@ -75,7 +74,6 @@ public final class ReplicatedReservations extends Handle<Reservations.Book, Rese
      * Reserves with a given time, for events that carry their own.
      *
      * @param units the number of units, at least 1; all or none are served
-     * @param time the time of the event
      * @return the reservation, with the current decision at this replica
      * @throws IllegalArgumentException if the units are less than 1, or the time is too far in the future
      */

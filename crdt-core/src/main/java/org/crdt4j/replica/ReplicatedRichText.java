@@ -21,7 +21,6 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
      * Inserts text.
      *
      * @param index the position, from 0 to the length
-     * @param text the text to insert
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
@@ -44,7 +43,6 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Removes a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
@@ -81,10 +79,8 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Marks a range, including text that is later typed at its end, as is usual for bold.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param name the name of the mark, such as "bold"
-     * @param value the value of the mark
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair, or if the codec does not know the class of the value
      */
@@ -95,10 +91,8 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Marks a range, excluding text that is later typed at its end, as is usual for links and comments.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param name the name of the mark; comments that may overlap need a name each
-     * @param value the value of the mark
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair, or if the codec does not know the class of the value
      */
@@ -109,9 +103,7 @@ public final class ReplicatedRichText extends EditHandle<RichText, List<Passage>
     /**
      * Removes the marks with a name from a range, and from text that is later typed at its end.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
-     * @param name the name of the marks
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */

@@ -41,7 +41,6 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
     /**
      * Removes an element. If adding wins, a concurrent add stays; in the other sets, the remove is recorded even if the element is absent.
      *
-     * @param element the element
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public void remove(E element) {
@@ -51,7 +50,6 @@ public final class ReplicatedSet<E> extends SetHandle<E> {
     /**
      * Removes several elements, as one event.
      *
-     * @param elements the elements
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is removed
      */
     public void removeAll(Collection<? extends E> elements) {

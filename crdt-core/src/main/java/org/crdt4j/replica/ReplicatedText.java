@@ -22,7 +22,6 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
      * Inserts text.
      *
      * @param index the position, from 0 to the length
-     * @param text the text to insert
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
@@ -45,7 +44,6 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     /**
      * Removes a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
@@ -57,7 +55,6 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     /**
      * Replaces a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param text the replacement
      * @throws IndexOutOfBoundsException if the range is invalid
@@ -105,9 +102,7 @@ public final class ReplicatedText extends EditHandle<Text, String, TextChange> i
     /**
      * Returns a {@link #cursor(int) cursor} for an index in a copy of the text, which others may have changed since.
      *
-     * @param copy the copy
      * @param index the position in the copy, from 0 to its length
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Cursor cursor(String copy, int index) {

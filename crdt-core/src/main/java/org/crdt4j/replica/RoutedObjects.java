@@ -39,7 +39,6 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     /**
      * Runs a function on the replica that holds an object, and opens that replica if necessary.
      *
-     * @param <R> the result
      * @param object the name of the object
      * @param use uses the replica, which stays open during the call
      * @return the result of the function
@@ -50,7 +49,6 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      * Keeps the replica of an object open, for a listener. Another replica may replace it, see {@link #replaced}.
      *
      * @param object the name of the object
-     * @return ends it
      */
     protected abstract Subscription keepOpen(String object);
 
@@ -118,10 +116,8 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     /**
      * Like {@link #update}, with a result.
      *
-     * @param <R> the result
      * @param object the name of one of the objects
      * @param changes changes objects that it gets from the transaction, and returns the result, which must not be one of these objects
-     * @return the result
      */
     public <R> R updateAndGet(String object, Function<? super Transaction, ? extends R> changes) {
         List<R> result = new ArrayList<>(1);

@@ -66,7 +66,6 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     /**
      * Adds an element.
      *
-     * @param element the element
      * @throws IllegalArgumentException if the codec does not know its class
      */
     public final void add(E element) {
@@ -76,7 +75,6 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
     /**
      * Adds several elements, as one event.
      *
-     * @param elements the elements
      * @throws IllegalArgumentException if the codec does not know the class of one; then none is added
      */
     public final void addAll(Collection<? extends E> elements) {
@@ -94,21 +92,12 @@ public abstract sealed class SetHandle<E> extends Handle<Set<E>, SetChange<E>> i
         return copy;
     }
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    /** Returns whether an element is in the set. */
     public final boolean contains(Object element) {
         return set.has(Objects.requireNonNull(element, "element"));
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the current size
-     */
+    /** Returns the number of elements. */
     public final int size() {
         return set.count();
     }

@@ -88,11 +88,7 @@ public interface Storage extends AutoCloseable {
         return false;
     }
 
-    /**
-     * Appends a record. It is durable once this method or a later {@link #force} has returned.
-     *
-     * @param record the bytes
-     */
+    /** Appends a record. It is durable once this method or a later {@link #force} has returned. */
     void append(byte[] record);
 
     /**
@@ -102,11 +98,7 @@ public interface Storage extends AutoCloseable {
      */
     default void force() {}
 
-    /**
-     * Stores a snapshot that replaces the last one and all later records.
-     *
-     * @param snapshot the bytes
-     */
+    /** Stores a snapshot that replaces the last one and all later records. */
     void replaceBy(byte[] snapshot);
 
     /**
@@ -125,8 +117,6 @@ public interface Storage extends AutoCloseable {
     /**
      * Returns a storage that stores nothing: the replica lives as long as its process. If it is opened again, it is a new replica with a
      * new identity.
-     *
-     * @return the storage
      */
     static Storage none() {
         return NoStorage.INSTANCE;

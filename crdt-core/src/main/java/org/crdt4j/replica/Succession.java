@@ -62,7 +62,6 @@ public final class Succession {
      * Adopts the identity of a replica that has ended, after this one has received all its events from a log. The caller must ensure that no other replica
      * uses the identity, and that no further event of it will arrive.
      *
-     * @param identity the identity
      * @param life a non-negative number that differs from those of the earlier users of the identity
      * @return whether it was adopted. The replica keeps its own identity if it has made events, has a storage, or has missing or waiting events
      */

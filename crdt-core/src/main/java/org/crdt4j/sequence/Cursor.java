@@ -64,7 +64,6 @@ public final class Cursor {
     /**
      * Parses the result of {@link #toString}.
      *
-     * @param text the text
      * @return the cursor
      * @throws CorruptDataException if the string is not a cursor
      */

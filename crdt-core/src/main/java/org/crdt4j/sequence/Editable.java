@@ -10,7 +10,6 @@ public interface Editable {
      * Returns a cursor that is attached to the element before it. Elements inserted at its position come after it.
      *
      * @param index the position, from 0 to the number of elements
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair
      */
@@ -21,7 +20,6 @@ public interface Editable {
      * a selection, and {@link #cursor} for the end.
      *
      * @param index the position, from 0 to the number of elements; a cursor at the end stays at the end
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair
      */
@@ -46,7 +44,6 @@ public interface Editable {
     /**
      * Undoes the latest step of a history that still has an effect. Edits of other users are kept.
      *
-     * @param history the history
      * @return the delta, which is empty if there is no such step
      */
     Delta<?> undo(History history);
@@ -54,7 +51,6 @@ public interface Editable {
     /**
      * Redoes the step that was undone last, unless another one was recorded since.
      *
-     * @param history the history
      * @return the delta, which is empty if there is no such step
      */
     Delta<?> redo(History history);

@@ -6,25 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.crdt4j.crdt.Delta;
 
-/**
- * The operations that all lists have.
- *
- * @param <E> the elements
- */
+/** The operations that all lists have. */
 public interface EditableList<E> extends Editable {
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the size
-     */
+    /** Returns the number of elements. */
     int size();
 
     /**
      * Returns the element at an index.
      *
      * @param index the index, from 0
-     * @return the element
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     E get(int index);
@@ -38,8 +29,6 @@ public interface EditableList<E> extends Editable {
      * Inserts an element.
      *
      * @param index the position, from 0 to the size
-     * @param element the element
-     * @return the delta
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     Delta<?> add(int index, E element);
@@ -48,7 +37,6 @@ public interface EditableList<E> extends Editable {
      * Inserts several elements, which stay adjacent.
      *
      * @param index the position, from 0 to the size
-     * @param elements the elements
      * @return the delta, which is empty if there are no elements
      * @throws IndexOutOfBoundsException if the index is out of range
      */
@@ -58,7 +46,6 @@ public interface EditableList<E> extends Editable {
      * Removes an element.
      *
      * @param index the index, from 0
-     * @return the delta
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     Delta<?> remove(int index);

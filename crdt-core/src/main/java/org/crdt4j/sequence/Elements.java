@@ -208,7 +208,6 @@ final class Elements {
     /**
      * Joins other elements into these.
      *
-     * @param others the other elements
      * @param saysAll whether the other side is complete; otherwise elements that it omits are kept
      * @param isWhole whether at least one side is complete
      * @param scope what both sides have seen

@@ -45,11 +45,7 @@ public final class History {
         this.most = most;
     }
 
-    /**
-     * Returns whether there is a step to undo.
-     *
-     * @return whether there is
-     */
+    /** Returns whether there is a step to undo. */
     public synchronized boolean canUndo() {
         return !done.isEmpty();
     }

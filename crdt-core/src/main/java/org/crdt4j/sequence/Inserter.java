@@ -40,9 +40,7 @@ final class Inserter {
     /**
      * Inserts new elements before the visible element at an index, or at the end, and returns the parent and side of the first.
      *
-     * @param index the index of the insert
      * @param name the name of the first element
-     * @param units their units
      */
     Anchor insert(int index, long name, Object units) {
         int count = Content.length(units);

@@ -39,7 +39,6 @@ final class LeafPacker {
     /**
      * Starts the leaves that replace a full one.
      *
-     * @param full the full leaf
      * @param firstRuns the maximum number of runs in the first leaf
      * @param mostUnits the maximum number of units in each leaf
      * @param nextId the id of the second leaf; the first keeps that of the full one

@@ -53,11 +53,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
     /* built on demand, possibly by several readers at once */
     private volatile @Nullable Items<E> items;
 
-    /**
-     * Creates an empty list.
-     *
-     * @param replicaContext the context of its replica
-     */
+    /** Creates an empty list. */
     public MovableList(ReplicaContext replicaContext) {
         this(replicaContext, DotMap.empty());
     }
@@ -70,7 +66,6 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
      * Returns the type descriptor.
      *
      * @param <E> the values
-     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<MovableList<E>, DotMap<String, DotFun<Item<E>>>, ListChange<E>> type() {
@@ -108,12 +103,7 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         return items().view();
     }
 
-    /**
-     * Adds an item at the end.
-     *
-     * @param value its value
-     * @return the delta
-     */
+    /** Adds an item at the end. */
     public Causal<DotMap<String, DotFun<Item<E>>>> add(E value) {
         return add(size(), value);
     }
@@ -161,8 +151,6 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
      * Sets the value of an item.
      *
      * @param index the index, from 0
-     * @param value the value
-     * @return the delta
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Causal<DotMap<String, DotFun<Item<E>>>> set(int index, E value) {

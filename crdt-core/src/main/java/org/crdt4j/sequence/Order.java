@@ -362,7 +362,6 @@ final class Order {
      *
      * @param index the index of the insert
      * @param name the name of the first element
-     * @param units their units
      * @return whether they were inserted
      */
     boolean insertNext(int index, long name, Object units) {

@@ -44,11 +44,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     private static final CausalType<RichText, RichStore, RichTextChange> TYPE =
             new CausalType<>("rich-text", RichStore.EMPTY, RichText::new, RichStore.format());
 
-    /**
-     * Creates an empty text.
-     *
-     * @param replicaContext the context of its replica
-     */
+    /** Creates an empty text. */
     public RichText(ReplicaContext replicaContext) {
         this(replicaContext, RichStore.EMPTY);
     }
@@ -57,11 +53,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<RichText, RichStore, RichTextChange> type() {
         return TYPE;
     }
@@ -154,8 +146,6 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
      * Inserts text.
      *
      * @param index the position, from 0 to the length
-     * @param text the text to insert
-     * @return the delta
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
      */
@@ -166,8 +156,6 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /**
      * Adds text at the end.
      *
-     * @param text the text to add
-     * @return the delta
      * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
     public Causal<RichStore> append(CharSequence text) {
@@ -177,9 +165,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /**
      * Removes a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
-     * @return the delta
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
@@ -193,7 +179,6 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
      * @param start the index of the first unit
      * @param end the index after the last unit
      * @param text the replacement
-     * @return the delta
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair, or if the text contains half of one
      */
@@ -230,10 +215,8 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /**
      * Marks a range, including text that is later typed at its end, as is usual for bold.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param name the name of the mark, such as "bold"
-     * @param value the value of the mark
      * @return the delta, which is empty if the range is
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
@@ -245,10 +228,8 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /**
      * Marks a range, excluding text that is later typed at its end, as is usual for links and comments.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param name the name of the mark, such as "bold"
-     * @param value the value of the mark
      * @return the delta, which is empty if the range is
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
@@ -260,9 +241,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /**
      * Removes the marks with a name from a range, and from text that is later typed at its end.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
-     * @param name the name of the marks
      * @return the delta, which is empty if the range is
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair

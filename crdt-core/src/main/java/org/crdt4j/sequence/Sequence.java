@@ -22,8 +22,6 @@ import org.crdt4j.crdt.ReplicaContext;
  * Elements must be immutable. Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
- *
- * @param <E> the elements
  */
 public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements EditableList<E> {
 
@@ -34,11 +32,7 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
             new SequenceFormat(Content.VALUES),
             new DeltaFormat(Content.VALUES));
 
-    /**
-     * Creates an empty list.
-     *
-     * @param replicaContext the context of its replica
-     */
+    /** Creates an empty list. */
     public Sequence(ReplicaContext replicaContext) {
         this(replicaContext, TYPE.bottomStore());
     }
@@ -47,12 +41,7 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<Sequence<E>, SequenceStore, ListChange<E>> type() {
         return (CausalType<Sequence<E>, SequenceStore, ListChange<E>>) (CausalType<?, ?, ?>) TYPE;
@@ -87,12 +76,7 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
         return (List<E>) List.of((Object[]) units);
     }
 
-    /**
-     * Adds an element at the end.
-     *
-     * @param element the element
-     * @return the delta
-     */
+    /** Adds an element at the end. */
     public Causal<SequenceStore> add(E element) {
         return add(size(), element);
     }
@@ -121,7 +105,6 @@ public final class Sequence<E> extends OrderedCrdt<ListChange<E>> implements Edi
     /**
      * Removes a range of elements.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @return the delta, which is empty if there are no elements
      * @throws IndexOutOfBoundsException if the range is invalid

@@ -38,7 +38,6 @@ public sealed interface SequenceOperation {
     /**
      * Returns the effect of this operation.
      *
-     * @param dot the dot of this operation
      * @param inserted the number of elements that its replica inserted before
      * @return the delta to join
      */
@@ -47,7 +46,6 @@ public sealed interface SequenceOperation {
     /**
      * Returns the author of the elements that a replica inserts.
      *
-     * @param replica the replica
      * @return the identity under which its elements are numbered
      */
     static ReplicaId author(ReplicaId replica) {
@@ -57,7 +55,6 @@ public sealed interface SequenceOperation {
     /**
      * Returns the events of a context, without the separately numbered elements.
      *
-     * @param context the context
      * @return the events of replicas
      */
     static CausalContext eventsIn(CausalContext context) {
@@ -80,10 +77,8 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to insert text.
      *
-     * @param text the text
      * @param index the position, from 0 to the length
      * @param inserted the content to insert
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the inserted text contains half of one
      */
@@ -95,10 +90,8 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to insert elements.
      *
-     * @param list the list
      * @param index the position, from 0 to the size
      * @param inserted the content to insert
-     * @return the operation
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     static SequenceOperation insert(Sequence<?> list, int index, List<?> inserted) {
@@ -109,10 +102,7 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to remove a range of a text.
      *
-     * @param text the text
-     * @param start the start of the range
      * @param end the end of the range, exclusive
-     * @return the operation
      * @throws IndexOutOfBoundsException if the range is invalid
      * @throws IllegalArgumentException if one end is within a surrogate pair
      */
@@ -124,10 +114,7 @@ public sealed interface SequenceOperation {
     /**
      * Prepares to remove a range of a list.
      *
-     * @param list the list
-     * @param start the start of the range
      * @param end the end of the range, exclusive
-     * @return the operation
      * @throws IndexOutOfBoundsException if the range is invalid
      */
     static SequenceOperation remove(Sequence<?> list, int start, int end) {
@@ -135,20 +122,12 @@ public sealed interface SequenceOperation {
         return Remove.of(list.order(), start, end);
     }
 
-    /**
-     * Returns the format of operations on texts.
-     *
-     * @return the format
-     */
+    /** Returns the format of operations on texts. */
     static WireFormat<SequenceOperation> formatOfTexts() {
         return new OperationsFormat(Content.TEXT);
     }
 
-    /**
-     * Returns the format of operations on lists.
-     *
-     * @return the format
-     */
+    /** Returns the format of operations on lists. */
     static WireFormat<SequenceOperation> formatOfLists() {
         return new OperationsFormat(Content.VALUES);
     }
@@ -169,15 +148,7 @@ public sealed interface SequenceOperation {
             @Nullable Dot after,
             @Nullable Dot nearest) implements SequenceOperation {
 
-        /**
-         * Refuses null where a value is required.
-         *
-         * @param inserted a string, or a list of elements
-         * @param side the neighbour to which they are attached
-         * @param before the element before them, null for the start
-         * @param after the element after them, null if the side does not need it
-         * @param nearest the nearest left child of {@code after} if it has the same author, otherwise null
-         */
+        /** Refuses null where a value is required. */
         public Insert {
             Objects.requireNonNull(inserted, "inserted");
             if (side != Side.AFTER) {
@@ -230,18 +201,10 @@ public sealed interface SequenceOperation {
         return new Causal<>(SequenceStore.of(new Elements(content), content, true), CausalContext.of(dot));
     }
 
-    /**
-     * Removes elements.
-     *
-     * @param names the names of the elements
-     */
+    /** Removes elements. */
     record Remove(CausalContext names) implements SequenceOperation {
 
-        /**
-         * Refuses null where a value is required.
-         *
-         * @param names the names of the elements
-         */
+        /** Refuses null where a value is required. */
         public Remove {
             Objects.requireNonNull(names, "names");
         }
@@ -270,11 +233,7 @@ public sealed interface SequenceOperation {
      */
     record Clear(CausalContext observed) implements SequenceOperation {
 
-        /**
-         * Refuses null where a value is required.
-         *
-         * @param observed the context of the source, which causal delivery guarantees at each receiver
-         */
+        /** Refuses null where a value is required. */
         public Clear {
             Objects.requireNonNull(observed, "observed");
         }

@@ -378,7 +378,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
      *
      * @param first the first name that changes
      * @param next the new identity, which sorts directly after the old one
-     * @return the renamed store
      */
     public SequenceStore renamed(Dot first, ReplicaId next) {
         Elements present = all();

@@ -35,11 +35,7 @@ public final class Text extends OrderedCrdt<TextChange> {
             new SequenceFormat(Content.TEXT),
             new DeltaFormat(Content.TEXT));
 
-    /**
-     * Creates an empty text.
-     *
-     * @param replicaContext the context of its replica
-     */
+    /** Creates an empty text. */
     public Text(ReplicaContext replicaContext) {
         this(replicaContext, TYPE.bottomStore());
     }
@@ -48,11 +44,7 @@ public final class Text extends OrderedCrdt<TextChange> {
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     public static CausalType<Text, SequenceStore, TextChange> type() {
         return TYPE;
     }
@@ -70,7 +62,6 @@ public final class Text extends OrderedCrdt<TextChange> {
      * Returns the UTF-16 unit at an index.
      *
      * @param index the index, from 0
-     * @return the unit
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public char charAt(int index) {
@@ -81,7 +72,6 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Returns a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @return the units from {@code start} up to, and not including, {@code end}
      * @throws IndexOutOfBoundsException if the range is invalid
@@ -101,7 +91,6 @@ public final class Text extends OrderedCrdt<TextChange> {
      * Inserts text.
      *
      * @param index the position, from 0 to the length
-     * @param text the text to insert
      * @return the delta, which is empty if the text is
      * @throws IndexOutOfBoundsException if the index is out of range
      * @throws IllegalArgumentException if the index is within a surrogate pair, or if the text contains half of one
@@ -114,7 +103,6 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Adds text at the end.
      *
-     * @param text the text to add
      * @return the delta, which is empty if the text is
      * @throws IllegalArgumentException if the text contains half a surrogate pair
      */
@@ -125,7 +113,6 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Removes a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @return the delta, which is empty if the range is
      * @throws IndexOutOfBoundsException if the range is invalid
@@ -139,7 +126,6 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Replaces a range of the text.
      *
-     * @param start the start of the range
      * @param end the end of the range, exclusive
      * @param text the replacement
      * @return the delta of both changes
@@ -198,9 +184,7 @@ public final class Text extends OrderedCrdt<TextChange> {
     /**
      * Returns a {@link #cursor(int) cursor} for an index in a copy of the text, which others may have changed since.
      *
-     * @param copy the copy
      * @param index the position in the copy, from 0 to its length
-     * @return the cursor
      * @throws IndexOutOfBoundsException if the index is out of range
      */
     public Cursor cursor(String copy, int index) {

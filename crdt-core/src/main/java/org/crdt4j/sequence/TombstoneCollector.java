@@ -22,7 +22,6 @@ final class TombstoneCollector {
     /**
      * Drops the elements that are no longer needed.
      *
-     * @param elements the elements
      * @param content the kind of elements
      * @param settled the removed elements that may be dropped
      * @return the remaining elements; the same object if none was dropped

@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Bieniusa et al., "An Optimized Conflict-free Replicated Set", 2012; Almeida, Shoker, Baquero, "Delta State Replicated Data Types",
  * 2018.
- *
- * @param <E> the elements
  */
 public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange<E>> implements ReadableSet<E> {
 
@@ -65,12 +63,7 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<AddWinsSet<E>, DotMap<E, DotSet>, SetChange<E>> type() {
         return (CausalType<AddWinsSet<E>, DotMap<E, DotSet>, SetChange<E>>) (CausalType<?, ?, ?>) TYPE;
@@ -99,9 +92,6 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
 
     /**
      * Adds an element. Adding an element that is already present is an event too: the element then survives a concurrent remove.
-     *
-     * @param element the element
-     * @return the delta
      */
     public Causal<DotMap<E, DotSet>> add(E element) {
         Objects.requireNonNull(element, "element");
@@ -122,12 +112,7 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         return committed;
     }
 
-    /**
-     * Adds several elements in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Adds several elements in one delta. */
     public Causal<DotMap<E, DotSet>> addAll(Collection<? extends E> elements) {
         elements.forEach(element -> replicaContext().admit(Objects.requireNonNull(element, "element")));
         Owner editor = new Owner();
@@ -157,7 +142,6 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
     /**
      * Removes an element and cancels the adds that this replica has seen.
      *
-     * @param element the element
      * @return the delta, empty if the element is absent
      */
     public Causal<DotMap<E, DotSet>> remove(E element) {
@@ -176,22 +160,13 @@ public final class AddWinsSet<E> extends CausalCrdt<DotMap<E, DotSet>, SetChange
         return delta;
     }
 
-    /**
-     * Removes several elements in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Removes several elements in one delta. */
     public Causal<DotMap<E, DotSet>> removeAll(Collection<? extends E> elements) {
         List<E> copy = List.copyOf(elements);
         return inOneDelta(() -> copy.forEach(this::remove));
     }
 
-    /**
-     * Removes every element and cancels the adds that this replica has seen.
-     *
-     * @return the delta
-     */
+    /** Removes every element and cancels the adds that this replica has seen. */
     public Causal<DotMap<E, DotSet>> clear() {
         return removeAll();
     }

@@ -67,7 +67,6 @@ public final class ConfirmationSet<P>
      * Returns the type descriptor.
      *
      * @param <P> the participants
-     * @return the descriptor
      */
     public static <P>
             CrdtType<
@@ -123,7 +122,6 @@ public final class ConfirmationSet<P>
      * Defines the participants, all of whom have to confirm.
      *
      * @param participants the participants, at least one
-     * @return the delta
      * @throws IllegalStateException if this replica knows a seal of other participants
      */
     public LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> seal(Set<? extends P> participants) {
@@ -135,7 +133,6 @@ public final class ConfirmationSet<P>
      *
      * @param participants the participants, at least one
      * @param required the number of confirmations required, from 1 to all
-     * @return the delta
      * @throws IllegalStateException if this replica knows a seal of other participants or with another number
      */
     public LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> seal(
@@ -157,7 +154,6 @@ public final class ConfirmationSet<P>
      * Adds the confirmation of a participant.
      *
      * @param participant the participant who confirms
-     * @return the delta
      */
     public LatticeValue<Both<Map<Set<P>, Optional<Integer>>, Set<P>>> confirm(P participant) {
         Objects.requireNonNull(participant, "participant");

@@ -16,11 +16,7 @@ import org.crdt4j.internal.LiveSet;
 import org.crdt4j.internal.Sets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union.
- *
- * @param <E> the elements
- */
+/** A set of elements without dots: the delta and the state of sets that only grow. Immutable; joined by union. */
 public final class Elements<E> implements Delta<Elements<E>> {
 
     private static final Elements<Object> NONE = new Elements<>(Set.of());
@@ -51,24 +47,13 @@ public final class Elements<E> implements Delta<Elements<E>> {
         return table;
     }
 
-    /**
-     * Returns the empty set.
-     *
-     * @param <E> the elements
-     * @return the empty set
-     */
+    /** Returns the empty set. */
     @SuppressWarnings("unchecked")
     public static <E> Elements<E> none() {
         return (Elements<E>) (Elements<?>) NONE;
     }
 
-    /**
-     * Returns a set of one element.
-     *
-     * @param <E> the elements
-     * @param element the element
-     * @return the set of it
-     */
+    /** Returns a set of one element. */
     public static <E> Elements<E> of(E element) {
         return new Elements<>(Set.of(element));
     }
@@ -76,7 +61,6 @@ public final class Elements<E> implements Delta<Elements<E>> {
     /**
      * Returns a set of several elements.
      *
-     * @param <E> the elements
      * @param elements the elements; copied
      * @return the set of them
      */
@@ -99,21 +83,12 @@ public final class Elements<E> implements Delta<Elements<E>> {
         return Collections.unmodifiableSet(all);
     }
 
-    /**
-     * Returns whether an element is in this set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    /** Returns whether an element is in this set. */
     public boolean contains(Object element) {
         return all.contains(element);
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return how many there are
-     */
+    /** Returns the number of elements. */
     public int size() {
         return all.size();
     }
@@ -143,12 +118,7 @@ public final class Elements<E> implements Delta<Elements<E>> {
         return Halving.of(all).stream().map(Elements::wrap).toList();
     }
 
-    /**
-     * Returns the format of the sets. Elements are written in the order of their bytes.
-     *
-     * @param <E> the elements
-     * @return the format
-     */
+    /** Returns the format of the sets. Elements are written in the order of their bytes. */
     public static <E> WireFormat<Elements<E>> format() {
         return WireFormat.of(WireFormat.<E>set(), elements -> elements.all, Elements::wrap);
     }

@@ -25,8 +25,6 @@ import org.crdt4j.crdt.SetChange;
  * <p>Snapshots share their elements with the set. If they alternate with changes, lookups and changes take O(log n), amortised.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <E> the elements
  */
 public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>> implements ReadableSet<E> {
 
@@ -46,12 +44,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
 
     private GrowOnlySet() {}
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> LatticeType<GrowOnlySet<E>, Elements<E>, SetChange<E>> type() {
         return (LatticeType<GrowOnlySet<E>, Elements<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
@@ -81,7 +74,6 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
     /**
      * Adds an element.
      *
-     * @param element the element
      * @return the delta, even if the element is already present: other replicas may not have it
      */
     public Elements<E> add(E element) {
@@ -89,12 +81,7 @@ public final class GrowOnlySet<E> extends DotlessCrdt<Elements<E>, SetChange<E>>
         return commit(Elements.of(element));
     }
 
-    /**
-     * Adds several elements in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Adds several elements in one delta. */
     public Elements<E> addAll(Collection<? extends E> elements) {
         return commit(Elements.copyOf(elements));
     }

@@ -40,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011.
- *
- * @param <E> the elements
  */
 public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, SetChange<E>> implements ReadableSet<E> {
 
@@ -69,12 +67,7 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<LastWriterWinsSet<E>, DotMap<E, DotFun<Stamped<Boolean>>>, SetChange<E>> type() {
         return (CausalType<LastWriterWinsSet<E>, DotMap<E, DotFun<Stamped<Boolean>>>, SetChange<E>>)
@@ -114,23 +107,13 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
                 .keySet();
     }
 
-    /**
-     * Adds an element with the present time.
-     *
-     * @param element the element
-     * @return the delta
-     */
+    /** Adds an element with the present time. */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> add(E element) {
         replicaContext().admit(Objects.requireNonNull(element, "element"));
         return write(element, true);
     }
 
-    /**
-     * Adds several elements with the present time, in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Adds several elements with the present time, in one delta. */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> addAll(Collection<? extends E> elements) {
         List<E> copy = List.copyOf(elements);
         copy.forEach(replicaContext()::admit);
@@ -141,9 +124,7 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
      * Adds an element with a given time, for events that carry their own. If the latest write on the element is newer, this write loses to
      * it, at this replica as at all others.
      *
-     * @param element the element
      * @param time the time of the event; later than the removes that were compacted
-     * @return the delta
      * @throws IllegalArgumentException if the time is not later than the compacted removes and the element is unknown
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> add(E element, HybridTimestamp time) {
@@ -154,30 +135,18 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     /**
      * Like {@link #add(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param element the element
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> add(E element, Instant time) {
         return add(element, HybridTimestamp.of(time));
     }
 
-    /**
-     * Removes an element with the present time, whether it is present or not.
-     *
-     * @param element the element
-     * @return the delta
-     */
+    /** Removes an element with the present time, whether it is present or not. */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element) {
         return write(element, null);
     }
 
-    /**
-     * Removes several elements with the present time, in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Removes several elements with the present time, in one delta. */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> removeAll(Collection<? extends E> elements) {
         List<E> copy = List.copyOf(elements);
         return inOneDelta(() -> copy.forEach(this::remove));
@@ -186,9 +155,7 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     /**
      * Removes an element with a given time, for events that carry their own.
      *
-     * @param element the element
      * @param time the time of the event; later than the removes that were compacted
-     * @return the delta
      * @throws IllegalArgumentException if the time is not later than the compacted removes and the element is unknown
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element, HybridTimestamp time) {
@@ -198,9 +165,7 @@ public final class LastWriterWinsSet<E> extends LastWriterWinsCrdt<E, Boolean, S
     /**
      * Like {@link #remove(Object, HybridTimestamp)}, with an {@code Instant}.
      *
-     * @param element the element
      * @param time the time of the event, from 1970 on, in whole milliseconds
-     * @return the delta
      */
     public Causal<DotMap<E, DotFun<Stamped<Boolean>>>> remove(E element, Instant time) {
         return remove(element, HybridTimestamp.of(time));

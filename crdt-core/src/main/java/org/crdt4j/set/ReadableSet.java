@@ -3,26 +3,13 @@ package org.crdt4j.set;
 
 import java.util.Set;
 
-/**
- * The queries that all sets share, state-based or operation-based.
- *
- * @param <E> the elements
- */
+/** The queries that all sets share, state-based or operation-based. */
 public interface ReadableSet<E> {
 
-    /**
-     * Returns whether an element is in the set.
-     *
-     * @param element the element
-     * @return whether it is
-     */
+    /** Returns whether an element is in the set. */
     boolean contains(Object element);
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
+    /** Returns the number of elements. */
     int size();
 
     /**

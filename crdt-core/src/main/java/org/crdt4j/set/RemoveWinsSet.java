@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011; Almeida,
  * Shoker, Baquero, "Delta State Replicated Data Types", 2018.
- *
- * @param <E> the elements
  */
 public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, SetChange<E>> implements ReadableSet<E> {
 
@@ -73,12 +71,7 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         super(replicaContext, store);
     }
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> CausalType<RemoveWinsSet<E>, DotMap<E, RemoveWins>, SetChange<E>> type() {
         return (CausalType<RemoveWinsSet<E>, DotMap<E, RemoveWins>, SetChange<E>>) (CausalType<?, ?, ?>) TYPE;
@@ -143,42 +136,24 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
     /**
      * Adds an element; a concurrent remove wins against this. Adding an element that is already present is an event too: the element then
      * survives a concurrent {@link #clear}.
-     *
-     * @param element the element
-     * @return the delta
      */
     public Causal<DotMap<E, RemoveWins>> add(E element) {
         Objects.requireNonNull(element, "element");
         return put(Set.of(element), RemoveWins::added);
     }
 
-    /**
-     * Adds several elements in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Adds several elements in one delta. */
     public Causal<DotMap<E, RemoveWins>> addAll(Collection<? extends E> elements) {
         return put(copyOf(elements), RemoveWins::added);
     }
 
-    /**
-     * Removes an element, whether it is present or not. This wins against adds that this replica has not seen yet.
-     *
-     * @param element the element
-     * @return the delta
-     */
+    /** Removes an element, whether it is present or not. This wins against adds that this replica has not seen yet. */
     public Causal<DotMap<E, RemoveWins>> remove(E element) {
         Objects.requireNonNull(element, "element");
         return put(Set.of(element), RemoveWins::removed);
     }
 
-    /**
-     * Removes several elements in one delta, whether they are present or not.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Removes several elements in one delta, whether they are present or not. */
     public Causal<DotMap<E, RemoveWins>> removeAll(Collection<? extends E> elements) {
         return put(copyOf(elements), RemoveWins::removed);
     }
@@ -225,11 +200,7 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
         }
     }
 
-    /**
-     * Cancels every add and every remove that this replica has seen. Adds that it has not seen stay.
-     *
-     * @return the delta
-     */
+    /** Cancels every add and every remove that this replica has seen. Adds that it has not seen stay. */
     public Causal<DotMap<E, RemoveWins>> clear() {
         return removeAll();
     }
@@ -271,7 +242,6 @@ public final class RemoveWinsSet<E> extends CausalCrdt<DotMap<E, RemoveWins>, Se
     /**
      * Returns the store of a delta that drops tombstones.
      *
-     * @param <E> the elements
      * @param gone the tombstones to drop, see {@link #forgettable}
      * @return a partial map with an empty store for each of their elements
      */

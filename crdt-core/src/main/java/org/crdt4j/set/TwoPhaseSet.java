@@ -32,8 +32,6 @@ import org.crdt4j.crdt.WireInput;
  *
  * <p>Shapiro, Preguica, Baquero, Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011. There, only a
  * present element can be removed; here, a remove need not wait for its add.
- *
- * @param <E> the elements
  */
 public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, SetChange<E>> implements ReadableSet<E> {
 
@@ -57,12 +55,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
 
     private TwoPhaseSet() {}
 
-    /**
-     * Returns the type descriptor.
-     *
-     * @param <E> the elements
-     * @return the descriptor
-     */
+    /** Returns the type descriptor. */
     @SuppressWarnings("unchecked")
     public static <E> LatticeType<TwoPhaseSet<E>, Phases<E>, SetChange<E>> type() {
         return (LatticeType<TwoPhaseSet<E>, Phases<E>, SetChange<E>>) (LatticeType<?, ?, ?>) TYPE;
@@ -76,7 +69,6 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     /**
      * Returns whether an element was removed and can never be added again.
      *
-     * @param element the element
      * @return whether it was removed, whether it had been present or not
      */
     public boolean isRemoved(Object element) {
@@ -102,7 +94,6 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     /**
      * Adds an element, unless it was removed before.
      *
-     * @param element the element
      * @return the delta, empty if the element was removed before
      */
     public Phases<E> add(E element) {
@@ -110,12 +101,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return commit(Phases.added(isRemoved(element) ? Elements.none() : Elements.of(element)));
     }
 
-    /**
-     * Adds several elements in one delta, except those that were removed before.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Adds several elements in one delta, except those that were removed before. */
     public Phases<E> addAll(Collection<? extends E> elements) {
         Elements<E> all = Elements.copyOf(elements);
         return commit(Phases.added(all.without(this::isRemoved)));
@@ -124,7 +110,6 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
     /**
      * Removes an element permanently, whether it is present or not.
      *
-     * @param element the element
      * @return the delta, even if the element was removed before: other replicas may not know it
      */
     public Phases<E> remove(E element) {
@@ -132,22 +117,13 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return commit(Phases.removed(Elements.of(element)));
     }
 
-    /**
-     * Removes several elements permanently, in one delta.
-     *
-     * @param elements the elements
-     * @return the delta
-     */
+    /** Removes several elements permanently, in one delta. */
     public Phases<E> removeAll(Collection<? extends E> elements) {
         List<E> copy = List.copyOf(elements);
         return inOneDelta(() -> copy.forEach(this::remove));
     }
 
-    /**
-     * Permanently removes every element that this replica has seen in the set.
-     *
-     * @return the delta
-     */
+    /** Permanently removes every element that this replica has seen in the set. */
     public Phases<E> clear() {
         return commit(Phases.removed(present.snapshot()));
     }
@@ -223,11 +199,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         return "TwoPhaseSet" + present.now();
     }
 
-    /**
-     * Elements by phase: the set's delta and state. Immutable.
-     *
-     * @param <E> the elements
-     */
+    /** Elements by phase: the set's delta and state. Immutable. */
     public static final class Phases<E> implements Delta<Phases<E>> {
 
         private static final Phases<Object> NONE = new Phases<>(Elements.none(), Elements.none());
@@ -248,7 +220,6 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         /**
          * Returns the delta that adds elements.
          *
-         * @param <E> the elements
          * @param elements the added elements
          * @return a delta without removed elements
          */
@@ -259,7 +230,6 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
         /**
          * Returns the delta that permanently removes elements.
          *
-         * @param <E> the elements
          * @param elements the removed elements
          * @return a delta without present elements
          */
@@ -267,11 +237,7 @@ public final class TwoPhaseSet<E> extends DotlessCrdt<TwoPhaseSet.Phases<E>, Set
             return elements.isBottom() ? none() : new Phases<>(Elements.none(), elements);
         }
 
-        /**
-         * Returns the elements that were added and not removed.
-         *
-         * @return the present elements
-         */
+        /** Returns the elements that were added and not removed. */
         public Elements<E> present() {
             return present;
         }

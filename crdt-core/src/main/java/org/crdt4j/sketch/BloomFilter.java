@@ -143,7 +143,6 @@ public final class BloomFilter extends Sketch {
     /**
      * Returns whether a byte array was possibly added.
      *
-     * @param element the bytes
      * @return false if it was certainly not added, as far as it is known here
      */
     public boolean mightContain(byte[] element) {

@@ -84,7 +84,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      *
      * @param <N> the ids of the nodes
      * @param <V> the names of the nodes
-     * @return the descriptor
      */
     @SuppressWarnings("unchecked")
     public static <N, V> OpType<MovableTree<N, V>, TreeOperation<N, V>, TreeState<N, V>> type() {
@@ -122,7 +121,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * Prepares to add a node without a name at the top.
      *
      * @param id the id of the new node
-     * @return the operation
      * @throws IllegalArgumentException if a node with this id exists or was removed
      */
     public TreeOperation<N, V> addTop(N id) {
@@ -133,8 +131,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * Prepares to add a node at the top.
      *
      * @param id the id of the new node
-     * @param name its name
-     * @return the operation
      * @throws IllegalArgumentException if a node with this id exists or was removed
      */
     public TreeOperation<N, V> addTop(N id, V name) {
@@ -146,7 +142,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      *
      * @param id the id of the new node
      * @param parent the id of its parent
-     * @return the operation
      * @throws IllegalArgumentException if a node with this id exists or was removed, or if the parent is not in the tree
      */
     public TreeOperation<N, V> add(N id, N parent) {
@@ -158,8 +153,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      *
      * @param id the id of the new node
      * @param parent the id of its parent
-     * @param name its name
-     * @return the operation
      * @throws IllegalArgumentException if a node with this id exists or was removed, or if the parent is not in the tree
      */
     public TreeOperation<N, V> add(N id, N parent, V name) {
@@ -181,8 +174,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     /**
      * Prepares to move a node to the top, with everything below it. This restores a removed node.
      *
-     * @param id the id of the node
-     * @return the operation
      * @throws IllegalArgumentException if there never was such a node
      */
     public TreeOperation<N, V> moveToTop(N id) {
@@ -192,9 +183,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     /**
      * Prepares to move a node below another one, with everything below it. This restores a removed node.
      *
-     * @param id the id of the node
      * @param parent the id of its new parent
-     * @return the operation
      * @throws IllegalArgumentException if there never was such a node, if the parent is not in the tree, or if the parent is the node
      * itself or below it
      */
@@ -216,9 +205,7 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     /**
      * Prepares to rename a node.
      *
-     * @param id the id of the node
      * @param name its new name
-     * @return the operation
      * @throws IllegalArgumentException if the node is not in the tree
      */
     public TreeOperation<N, V> rename(N id, V name) {
@@ -228,8 +215,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     /**
      * Prepares to remove a node, with everything below it.
      *
-     * @param id the id of the node
-     * @return the operation
      * @throws IllegalArgumentException if the node is not in the tree
      */
     public TreeOperation<N, V> remove(N id) {
@@ -257,7 +242,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      * Applies several operations, and reports their combined change once. Several late operations take hardly longer than the earliest of
      * them alone.
      *
-     * @param operations the operations
      * @throws org.crdt4j.error.StaleReplicaException if one is earlier than an operation that was {@linkplain #compact dropped as stable};
      * those before it have been applied
      */
@@ -313,7 +297,6 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     /**
      * Joins the operations of another replica.
      *
-     * @param other its state
      * @return whether any of them was new
      * @throws org.crdt4j.error.StaleReplicaException if one of the two states was truncated at a point before which the other had further
      * operations; nothing has changed

@@ -39,12 +39,7 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
         return node;
     }
 
-    /**
-     * Returns whether a node is in the tree and not removed.
-     *
-     * @param id the id of the node
-     * @return whether it is in the tree
-     */
+    /** Returns whether a node is in the tree and not removed. */
     public boolean contains(Object id) {
         return find(id) != null;
     }
@@ -52,7 +47,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns whether a node was removed, itself or with a node above it. It can be moved back.
      *
-     * @param id the id of the node
      * @return whether it is in the trash
      */
     public boolean isRemoved(Object id) {
@@ -70,7 +64,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the parent of a node.
      *
-     * @param id the id of the node
      * @return its parent; empty if it is at the top
      * @throws IllegalArgumentException if it is not in the tree
      */
@@ -81,7 +74,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the name of a node.
      *
-     * @param id the id of the node
      * @return its name; empty if it has none
      * @throws IllegalArgumentException if it is not in the tree
      */
@@ -101,7 +93,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the children of a node.
      *
-     * @param id the id of the node
      * @return their ids, in the order in which they were put there
      * @throws IllegalArgumentException if the node is not in the tree
      */
@@ -118,7 +109,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the path to a node.
      *
-     * @param id the id of the node
      * @return the nodes from the top to this one, both included
      * @throws IllegalArgumentException if the node is not in the tree
      */
@@ -136,7 +126,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Returns the depth of a node.
      *
-     * @param id the id of the node
      * @return the number of nodes above it
      * @throws IllegalArgumentException if the node is not in the tree
      */
@@ -156,7 +145,6 @@ public abstract sealed class ReadableTree<N, V> permits MovableTree {
     /**
      * Visits a node and everything below it, each node before its children. The visitor must not change this tree.
      *
-     * @param id the id of the node
      * @param visitor receives the nodes
      * @throws IllegalArgumentException if the node is not in the tree
      */

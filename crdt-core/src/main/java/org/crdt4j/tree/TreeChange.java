@@ -24,14 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record TreeChange<N, V>(
         List<TreeNode<N, V>> added, List<Moved<N>> moved, List<Renamed<N, V>> renamed, List<TreeNode<N, V>> removed) {
 
-    /**
-     * Copies the lists.
-     *
-     * @param added the nodes that were added, with everything below them; parents precede their children
-     * @param moved the nodes that have another parent than before, or another place among their siblings
-     * @param renamed the nodes that have another name than before; they may have moved as well
-     * @param removed the nodes that were removed, with everything that was below them, in their previous state
-     */
+    /** Copies the lists. */
     public TreeChange {
         added = List.copyOf(added);
         moved = List.copyOf(moved);

@@ -15,13 +15,7 @@ import java.util.Optional;
  */
 public record TreeNode<N, V>(N id, Optional<N> parent, Optional<V> name) {
 
-    /**
-     * Refuses null.
-     *
-     * @param id the id of the node
-     * @param parent its parent; empty if it is at the top
-     * @param name its name; empty if it has none
-     */
+    /** Refuses null. */
     public TreeNode {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(parent, "parent");

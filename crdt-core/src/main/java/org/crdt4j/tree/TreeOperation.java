@@ -27,7 +27,6 @@ public sealed interface TreeOperation<N, V> {
      *
      * @param <N> the ids of the nodes
      * @param <V> the names of the nodes
-     * @return the format
      */
     static <N, V> WireFormat<TreeOperation<N, V>> format() {
         return new Format<>();
@@ -44,13 +43,7 @@ public sealed interface TreeOperation<N, V> {
      */
     record Move<N, V>(N node, Optional<N> parent, Optional<V> name) implements TreeOperation<N, V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param node the node
-         * @param parent its new parent; empty for the top
-         * @param name its new name; empty to keep the current one
-         */
+        /** Refuses null. */
         public Move {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(parent, "parent");
@@ -68,12 +61,7 @@ public sealed interface TreeOperation<N, V> {
      */
     record Rename<N, V>(N node, V name) implements TreeOperation<N, V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param node the node
-         * @param name its new name
-         */
+        /** Refuses null. */
         public Rename {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(name, "name");
@@ -85,15 +73,10 @@ public sealed interface TreeOperation<N, V> {
      *
      * @param <N> the ids of the nodes
      * @param <V> the names of the nodes
-     * @param node the node
      */
     record Remove<N, V>(N node) implements TreeOperation<N, V> {
 
-        /**
-         * Refuses null.
-         *
-         * @param node the node
-         */
+        /** Refuses null. */
         public Remove {
             Objects.requireNonNull(node, "node");
         }

@@ -71,7 +71,6 @@ final class ClusterMeter {
     /**
      * Measures a cluster, from its start to its end.
      *
-     * @param maker starts the cluster
      * @param nodes the number of nodes
      * @param extent the extent of the measurement
      */

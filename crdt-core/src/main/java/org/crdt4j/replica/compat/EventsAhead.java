@@ -20,7 +20,6 @@ public final class EventsAhead {
     /**
      * Returns the context to send.
      *
-     * @param version the version
      * @param effective all applied events
      * @param waiting the waiting events
      */

@@ -206,8 +206,6 @@ public final class Assemblies {
     /**
      * Adds a piece.
      *
-     * @param piece the piece
-     * @param entry the object of the piece
      * @param codec decodes the content
      * @param notAfter the latest acceptable time
      * @return false if the piece is a duplicate or is not wanted now
@@ -266,11 +264,9 @@ public final class Assemblies {
     /**
      * Joins a complete row and discards its pieces.
      *
-     * @param last its last piece
      * @param entry the current object
      * @param header the sender's version
      * @param codec decodes the content
-     * @param join joins it
      * @return whether it was joined
      */
     public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Codec codec, Join join) {

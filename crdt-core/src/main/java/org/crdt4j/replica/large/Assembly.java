@@ -54,7 +54,6 @@ public abstract class Assembly<D extends Delta<D>> {
      * Returns the content so far, as lazily created pieces.
      *
      * @param name the object
-     * @param type its type
      * @param clock covers all dots that were added
      * @param leftOut the dots that the pieces leave out
      */

@@ -26,7 +26,6 @@ public final class DeltaSplitter<D extends Delta<D>> implements Iterator<byte[]>
     /**
      * Creates the iterator over the parts of a delta.
      *
-     * @param type its type
      * @param content the delta
      * @param codec decodes the content
      * @param batchLimits the size limit of a part

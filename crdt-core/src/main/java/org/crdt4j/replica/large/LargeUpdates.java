@@ -38,7 +38,6 @@ public final class LargeUpdates {
      * Whether an update can be stored and sent in pieces. Each piece is encoded once as a trial and then discarded.
      *
      * @param entry the changed object
-     * @param delta the delta of the update
      * @param clockBefore this replica's previous event on it
      */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean isDivisible(

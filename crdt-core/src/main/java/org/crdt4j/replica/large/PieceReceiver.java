@@ -27,7 +27,6 @@ public final class PieceReceiver {
     /**
      * Receives a piece.
      *
-     * @param piece the piece
      * @param header the sender's version
      * @param store receives the messages to store
      * @return the row's place in an answer if this piece completed the row and it was joined; otherwise null

@@ -28,7 +28,6 @@ public final class PieceStream implements Iterator<Message.Piece> {
     /**
      * Creates the iterator over the pieces of a row.
      *
-     * @param entry the object
      * @param whole identifies the row
      * @param header the sender's version
      * @param floor the floor of the object, see {@code ObjectContext}

@@ -46,7 +46,6 @@ final class Slices<S extends DotStore<S>> implements Iterator<Slices.Slice> {
     /**
      * Creates the iterator over the slices of a store.
      *
-     * @param format the format of the store
      * @param store the store, which does not change
      * @param clock covers all of its dots
      * @param codec decodes the content

@@ -338,11 +338,7 @@ public sealed interface Message {
      */
     record RangeDigest(Range range, VersionVector floor, Fingerprint fingerprint) implements Message {}
 
-    /**
-     * Requests the objects of a range whose fingerprint differs.
-     *
-     * @param range the range
-     */
+    /** Requests the objects of a range whose fingerprint differs. */
     record RangePull(Range range) implements Message {}
 
     /**

@@ -235,7 +235,6 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     /**
      * Withdraws the part of an update that cannot be encoded.
      *
-     * @param delta the delta of the update
      * @param before the previous state, null if it was not kept
      * @param context the context of this object
      * @param codec decides what can be encoded

@@ -37,7 +37,6 @@ public final class FutureTimes {
     /**
      * Decodes the content that a peer has sent for an object.
      *
-     * @param entry the object
      * @param notAfter the latest time that is normally accepted
      * @param decoding decodes the content, given the latest acceptable time
      * @return the decoded content

@@ -110,7 +110,6 @@ public final class RowJoin implements Assemblies.Join {
      * objects are not blocked.
      *
      * @param entry the object, which may be new
-     * @param row the row
      * @param content the assembled content
      * @param latest the latest time in it
      * @param header the sender's version

@@ -171,11 +171,7 @@ public final class DurableStorage implements Storage {
         this.journal = JournalFile.resume(disk, file, scan);
     }
 
-    /**
-     * What was found when this storage was opened.
-     *
-     * @return the report
-     */
+    /** What was found when this storage was opened. */
     public StorageReport report() {
         return report;
     }

@@ -37,8 +37,6 @@ public interface Job {
      *
      * @param usage the usage of the command
      * @param err receives the line
-     * @param job the job
-     * @return the exit code
      */
     static int guarded(String usage, PrintStream err, Job job) {
         try {
@@ -59,7 +57,6 @@ public interface Job {
      * Returns a directory that the user has named, and creates it if it is missing.
      *
      * @param name its path
-     * @return the directory
      * @throws UsageException if it cannot be created
      */
     static Path directory(String name) throws UsageException {

@@ -21,7 +21,6 @@ public final class Options {
      *
      * @param arguments the arguments after the command
      * @param known the names of the options, with the dashes
-     * @return the options
      * @throws UsageException if an option is unknown, has no value, or is given twice
      */
     public static Options parse(List<String> arguments, Set<String> known) throws UsageException {
@@ -34,7 +33,6 @@ public final class Options {
      * @param arguments the arguments after the command
      * @param known the names of the options with a value, with the dashes
      * @param flags the names of the options without a value
-     * @return the options
      * @throws UsageException if an option is unknown, has no value, or is given twice
      */
     public static Options parse(List<String> arguments, Set<String> known, Set<String> flags) throws UsageException {
@@ -89,7 +87,6 @@ public final class Options {
      * Returns the value of a required option.
      *
      * @param name its name, with the dashes
-     * @return its value
      * @throws UsageException if it was not given
      */
     public String get(String name) throws UsageException {

@@ -54,7 +54,6 @@ final class EditorServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param node the node
      * @param port the port, 0 for any that is free
      * @param neighbours the other nodes
      */

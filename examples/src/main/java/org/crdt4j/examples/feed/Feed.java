@@ -43,7 +43,6 @@ public final class Feed {
      *
      * @param place where it was first recorded; the same for all copies
      * @param time when it was written; unique for each post
-     * @param post the post
      * @param answers the places of the posts that it replies to
      * @return whether it was new here
      */

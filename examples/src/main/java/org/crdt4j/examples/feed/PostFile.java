@@ -55,7 +55,6 @@ final class PostFile {
      * Reads posts.
      *
      * @param rows the rows of the file
-     * @return the posts
      * @throws InputException if a row is malformed, contradicts another, or if posts reply to each other in a cycle
      */
     static Posts read(List<CsvInput.Row> rows) throws InputException {

@@ -12,13 +12,7 @@ import java.util.List;
  */
 public record Arrival(String site, long time, List<String> fields) {
 
-    /**
-     * Creates an arrival.
-     *
-     * @param site the name of the site
-     * @param time the time of the arrival, in milliseconds since 1970 by the clock of the recording; counted from 0 if it has no clock
-     * @param fields the fields of the event, in the format of the example
-     */
+    /** Creates an arrival. */
     public Arrival {
         fields = List.copyOf(fields);
     }

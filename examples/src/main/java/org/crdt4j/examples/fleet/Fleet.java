@@ -41,7 +41,6 @@ public final class Fleet implements AutoCloseable {
      * Starts sites and connects them.
      *
      * @param directories the directory for the files of each site, by site name
-     * @param starter starts a site
      * @param faults what happens to messages between the sites
      * @return the fleet
      * @throws IOException if a site cannot be started

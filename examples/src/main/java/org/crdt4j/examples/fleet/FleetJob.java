@@ -34,7 +34,6 @@ public record FleetJob(List<String> sites, List<String> files, Path out, SiteSta
      * Runs the job.
      *
      * @param arrivals all events in order of their arrival
-     * @param settings the settings of the run
      * @param story the steps specific to the example
      * @param err shows the progress
      * @return what happened; if the sites do not agree, {@code out} has no results

@@ -47,7 +47,6 @@ public final class FleetRun {
      *
      * @param arrivals all events in order of their arrival
      * @param fleet the sites, each with an empty replica
-     * @param settings the settings
      * @param story the steps specific to the example
      * @param progress shows the progress
      * @return what happened; the sites have written their files

@@ -49,10 +49,8 @@ public final class RunHistory {
     /**
      * Draws a chart over the events of a run.
      *
-     * @param title the title
      * @param caption a few words about it
      * @param names the series to draw, at most four
-     * @param result the run
      * @return the chart, with the time of the cut marked
      */
     public LineChart chart(String title, String caption, List<String> names, RunResult result) {

@@ -86,12 +86,7 @@ public final class RunReport {
         comparison.differences().stream().limit(3).forEach(difference -> line("", "%s", difference));
     }
 
-    /**
-     * Adds comparisons with the expected results to a page. Adds nothing if there are none.
-     *
-     * @param page the page
-     * @param comparisons the comparisons
-     */
+    /** Adds comparisons with the expected results to a page. Adds nothing if there are none. */
     public static void truth(Page page, List<Comparison> comparisons) {
         if (comparisons.isEmpty()) {
             return;
@@ -152,8 +147,6 @@ public final class RunReport {
     /**
      * Prints where the results are, or that there are none.
      *
-     * @param result the run
-     * @param job the job
      * @param comparisons the comparisons with the expected results
      * @param out receives the paths
      * @param err receives the error message

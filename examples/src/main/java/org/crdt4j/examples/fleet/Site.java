@@ -36,7 +36,6 @@ public interface Site extends AutoCloseable {
      *
      * @param question the name of the request
      * @param fields its arguments
-     * @return the answer
      * @throws IllegalArgumentException if the request is unknown
      */
     List<String> answer(String question, List<String> fields);

@@ -69,7 +69,6 @@ public final class SiteServer implements AutoCloseable {
      * Handles one request.
      *
      * @param line the request
-     * @return the answer
      */
     public String answer(String line) {
         List<String> words = List.of(line.split("\t", -1));

@@ -31,7 +31,6 @@ public interface SiteStarter {
      * @param main the class of the site, whose {@code main} calls {@link SiteServer#main}
      * @param events how many there are
      * @param more what the site has to know beside its name and the directory of its files
-     * @return the starter
      */
     static SiteStarter processes(Class<? extends Site> main, int events, String... more) {
         // Several beside each other on a small machine: modest in threads, and for a short run in compiling too.

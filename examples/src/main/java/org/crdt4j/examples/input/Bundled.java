@@ -16,7 +16,6 @@ public final class Bundled {
      * Opens a file.
      *
      * @param beside a class in the package of the file
-     * @param name the name of the file
      * @return its bytes
      * @throws IOException if it is missing
      */
@@ -35,7 +34,6 @@ public final class Bundled {
      * @param name the name of the file, a gzipped CSV
      * @param keys the columns that identify a row
      * @param values the columns to compare
-     * @return the expected result
      * @throws IOException if it is missing
      */
     public static Table truth(Class<?> beside, String name, List<String> keys, List<String> values) throws IOException {

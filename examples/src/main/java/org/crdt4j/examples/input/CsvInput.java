@@ -59,7 +59,6 @@ public final class CsvInput {
     /**
      * Reads a file.
      *
-     * @param file its path
      * @param columns the columns that it must have
      * @return its rows in order
      * @throws InputException if it is missing, unreadable or malformed
@@ -227,7 +226,6 @@ public final class CsvInput {
          * @param column one of the requested columns
          * @param least the smallest valid number
          * @param most the greatest valid number
-         * @return the number
          * @throws InputException if it is not a whole number, or out of range
          */
         public long number(String column, long least, long most) throws InputException {

@@ -26,7 +26,6 @@ public record Table(Map<List<String>, List<String>> rows) {
      * @param in the file
      * @param keys the columns that identify a row
      * @param values the columns to read
-     * @return the table
      * @throws IOException if it cannot be read, or if two rows have the same keys
      */
     public static Table read(InputStream in, List<String> keys, List<String> values) throws IOException {
@@ -44,10 +43,8 @@ public record Table(Map<List<String>, List<String>> rows) {
     /**
      * Reads a table.
      *
-     * @param file its path
      * @param keys the columns that identify a row
      * @param values the columns to read
-     * @return the table
      * @throws IOException if it cannot be read, or if two rows have the same keys
      */
     public static Table read(Path file, List<String> keys, List<String> values) throws IOException {
@@ -88,7 +85,6 @@ public record Table(Map<List<String>, List<String>> rows) {
      * Returns the sum of a column of whole numbers.
      *
      * @param column the index of the value
-     * @return the sum
      */
     public long sum(int column) {
         return rows.values().stream()

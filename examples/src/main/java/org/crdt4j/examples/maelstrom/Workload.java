@@ -82,7 +82,6 @@ enum Workload {
     /**
      * Executes a client's request.
      *
-     * @param type the type of the request
      * @param body the request
      * @param replica the replica to read and change
      * @return the answer without its type and address; empty if the workload has no such request

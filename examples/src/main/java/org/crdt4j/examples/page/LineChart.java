@@ -55,12 +55,7 @@ public record LineChart(
      */
     public record Line(Style style, List<Point> points) {}
 
-    /**
-     * A value.
-     *
-     * @param time its time
-     * @param value the value
-     */
+    /** A value. */
     public record Point(long time, long value) {}
 
     /**
@@ -83,7 +78,6 @@ public record LineChart(
     /**
      * Creates a chart without labels at its axes.
      *
-     * @param title the title
      * @param caption a sentence about the chart
      * @param lines the lines, the broadest first
      * @param span a shaded span of time, null for none
@@ -105,7 +99,6 @@ public record LineChart(
      *
      * @param newValues what is counted, such as "units"
      * @param newTimes the unit of time, such as "day" or "arrivals"
-     * @return the chart
      */
     public LineChart labelled(String newValues, String newTimes) {
         return new LineChart(title, caption, lines, span, gap, timeLabel, newValues, newTimes);

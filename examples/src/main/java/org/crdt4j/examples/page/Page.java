@@ -46,19 +46,13 @@ public final class Page {
      * Adds a heading.
      *
      * @param text the heading
-     * @return this page
      */
     public Page heading(String text) {
         body.append("<h2>").append(escape(text)).append("</h2>\n");
         return this;
     }
 
-    /**
-     * Adds a paragraph.
-     *
-     * @param text its text
-     * @return this page
-     */
+    /** Adds a paragraph. */
     public Page paragraph(String text) {
         body.append("<p>").append(escape(text)).append("</p>\n");
         return this;
@@ -69,7 +63,6 @@ public final class Page {
      *
      * @param good whether the run succeeded
      * @param text one line about it
-     * @return this page
      */
     public Page verdict(boolean good, String text) {
         body.append("<p class=\"verdict ")
@@ -86,7 +79,6 @@ public final class Page {
      * Adds key figures, side by side where there is room.
      *
      * @param figures each a number with its unit, and its description
-     * @return this page
      */
     public Page figures(List<List<String>> figures) {
         body.append("<dl class=\"figures\">\n");
@@ -105,8 +97,6 @@ public final class Page {
      * Adds charts, side by side where there is room.
      *
      * @param legend the names and styles of the lines
-     * @param charts the charts
-     * @return this page
      */
     public Page charts(List<LineChart.Style> legend, List<LineChart> charts) {
         body.append("<p class=\"legend\">");
@@ -123,12 +113,7 @@ public final class Page {
         return this;
     }
 
-    /**
-     * Adds maps, side by side where there is room, with their legend.
-     *
-     * @param maps the maps
-     * @return this page
-     */
+    /** Adds maps, side by side where there is room, with their legend. */
     public Page maps(List<PlaceMap> maps) {
         body.append("<p class=\"legend\">");
         for (PlaceMap.Age age : PlaceMap.Age.values()) {
@@ -149,7 +134,6 @@ public final class Page {
      *
      * @param header the names of the columns
      * @param rows the cells
-     * @return this page
      */
     public Page table(List<String> header, List<List<String>> rows) {
         body.append("<div class=\"wide\"><table>\n<thead>");

@@ -41,7 +41,6 @@ final class PaymentFile {
      * Reads events.
      *
      * @param rows the rows of the file
-     * @return the events
      * @throws InputException if a row is malformed or contradicts another, or if a case lacks an event
      */
     static Deliveries read(List<CsvInput.Row> rows) throws InputException {

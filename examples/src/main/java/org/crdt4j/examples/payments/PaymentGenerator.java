@@ -41,7 +41,6 @@ final class PaymentGenerator {
     /**
      * Writes a file.
      *
-     * @param file the path
      * @param seed the seed of all random choices
      * @param cases the number of cases
      * @throws IOException if it cannot be written

@@ -70,9 +70,7 @@ public final class Payments {
     /**
      * Accepts an event, or a redelivery of one.
      *
-     * @param paymentCase the case
      * @param time when it happened
-     * @param event the event
      * @return whether it was new here
      */
     public boolean take(String paymentCase, Instant time, CaseEvent event) {

@@ -18,7 +18,6 @@ public record Standing(String status, int confirmations, int rounds, long timesP
      * Returns the status of one case.
      *
      * @param payments the payments of a service
-     * @param paymentCase the case
      * @return its status there
      */
     public static Standing of(Payments payments, String paymentCase) {

@@ -54,7 +54,6 @@ public final class VehicleMap {
     /**
      * Reports a position.
      *
-     * @param vehicle the vehicle
      * @param fix the position
      * @return its effect, as far as this centre knows
      */

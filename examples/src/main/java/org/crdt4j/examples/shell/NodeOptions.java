@@ -46,7 +46,6 @@ public final class NodeOptions {
     /**
      * Returns the names of the node's options together with others.
      *
-     * @param others the other names
      * @return all names
      */
     public static Set<String> names(String... others) {
@@ -58,7 +57,6 @@ public final class NodeOptions {
     /**
      * Returns the port that an option sets.
      *
-     * @param options the options
      * @param option its name
      * @return the port, empty without that option
      * @throws UsageException if it is not a port number
@@ -84,7 +82,6 @@ public final class NodeOptions {
      *
      * @param options with {@code --name}, and {@code --dir} for a durable replica
      * @param err receives warnings about the directory
-     * @return the replica
      * @throws UsageException if an option is invalid
      */
     public static Replica replica(Options options, PrintStream err) throws UsageException {
@@ -112,7 +109,6 @@ public final class NodeOptions {
      *
      * @param options with {@link #USAGE}
      * @param replica the replica to synchronise
-     * @return the node
      * @throws UsageException if an option is invalid
      * @throws IOException if the secret cannot be read
      */

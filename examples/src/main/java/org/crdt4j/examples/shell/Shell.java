@@ -51,7 +51,6 @@ final class Shell implements AutoCloseable {
      * Creates a shell.
      *
      * @param replica the replica to read and change
-     * @param node its node
      * @param out receives output lines, also from other threads
      */
     Shell(Replica replica, GossipNode node, Consumer<String> out) {

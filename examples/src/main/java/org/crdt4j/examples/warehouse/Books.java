@@ -24,7 +24,6 @@ public interface Books {
      * Books in one replica.
      *
      * @param replica the replica; it has {@link WarehouseRegion#CODEC}
-     * @return the books
      */
     static Books in(Replica replica) {
         return new Books() {

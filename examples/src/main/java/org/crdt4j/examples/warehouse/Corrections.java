@@ -20,7 +20,6 @@ record Corrections(int articles, Map<String, Long> unitsBySku) {
      * Reads the corrections.
      *
      * @param directory the directory with the region's files
-     * @return the corrections
      * @throws IOException if they cannot be read
      */
     static Corrections read(Path directory) throws IOException {

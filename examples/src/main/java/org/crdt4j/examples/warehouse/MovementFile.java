@@ -28,7 +28,6 @@ public final class MovementFile {
     /**
      * Reads a file.
      *
-     * @param file its path
      * @return its movements in order of time; those of the same minute in the order of the file
      * @throws InputException if it is missing, unreadable or malformed
      */

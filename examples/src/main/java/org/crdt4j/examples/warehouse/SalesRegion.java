@@ -99,7 +99,6 @@ public enum SalesRegion {
      * Returns the region with a label.
      *
      * @param label a value of {@link #label}
-     * @return the region
      * @throws IllegalArgumentException if there is no such region
      */
     public static SalesRegion labelled(String label) {
@@ -109,20 +108,12 @@ public enum SalesRegion {
                 .orElseThrow(() -> new IllegalArgumentException("no region " + label));
     }
 
-    /**
-     * Returns the side of the region while the link is cut.
-     *
-     * @return the side
-     */
+    /** Returns the side of the region while the link is cut. */
     public Side side() {
         return side;
     }
 
-    /**
-     * Returns the countries that the region lists.
-     *
-     * @return the countries
-     */
+    /** Returns the countries that the region lists. */
     public Set<String> countries() {
         return countries;
     }

@@ -67,7 +67,6 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      *
      * @param name the prefix of the topics {@code NAME.changes} and {@code NAME.states}
      * @param properties the Kafka client settings: {@code bootstrap.servers} and any security settings
-     * @return a builder
      */
     public static KafkaObjectsBuilder builder(String name, Properties properties) {
         Map<String, Object> settings = new HashMap<>();

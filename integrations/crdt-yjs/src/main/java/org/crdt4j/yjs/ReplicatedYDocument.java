@@ -64,7 +64,6 @@ public final class ReplicatedYDocument {
      *
      * @param replica the replica, or a transaction of it
      * @param name the name of the document in the replica
-     * @return the handle
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
         return new ReplicatedYDocument(
@@ -160,7 +159,6 @@ public final class ReplicatedYDocument {
     /**
      * Applies an update in version 2 of the format. See {@link #apply}.
      *
-     * @param update the update
      * @return whether it contained anything new
      */
     public boolean applyV2(byte[] update) {

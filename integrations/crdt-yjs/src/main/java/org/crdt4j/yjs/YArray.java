@@ -33,11 +33,7 @@ public final class YArray extends YType {
         return (List<@Nullable Object>) super.value();
     }
 
-    /**
-     * Returns the number of elements.
-     *
-     * @return the number of elements
-     */
+    /** Returns the number of elements. */
     public int size() {
         return branch.length;
     }
@@ -45,7 +41,6 @@ public final class YArray extends YType {
     /**
      * Returns an element.
      *
-     * @param index its index
      * @return the value, or the shared type
      */
     public @Nullable Object get(int index) {
@@ -62,7 +57,6 @@ public final class YArray extends YType {
      * Inserts values.
      *
      * @param index the index of the first value
-     * @param values the values
      * @throws IllegalArgumentException if JavaScript has no such value
      */
     public void insertAll(int index, List<? extends @Nullable Object> values) {
@@ -77,8 +71,6 @@ public final class YArray extends YType {
     /**
      * Inserts a value.
      *
-     * @param index its index
-     * @param value the value
      * @throws IllegalArgumentException if JavaScript has no such value
      */
     public void insert(int index, @Nullable Object value) {
@@ -88,7 +80,6 @@ public final class YArray extends YType {
     /**
      * Adds a value at the end.
      *
-     * @param value the value
      * @throws IllegalArgumentException if JavaScript has no such value
      */
     public void add(@Nullable Object value) {
@@ -98,7 +89,6 @@ public final class YArray extends YType {
     /**
      * Inserts a new text.
      *
-     * @param index its index
      * @return the new text
      */
     public YText insertText(int index) {
@@ -108,7 +98,6 @@ public final class YArray extends YType {
     /**
      * Inserts a new array.
      *
-     * @param index its index
      * @return the new array
      */
     public YArray insertArray(int index) {
@@ -118,7 +107,6 @@ public final class YArray extends YType {
     /**
      * Inserts a new map.
      *
-     * @param index its index
      * @return the new map
      */
     public YMap insertMap(int index) {

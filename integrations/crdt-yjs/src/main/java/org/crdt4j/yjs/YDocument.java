@@ -79,7 +79,6 @@ public final class YDocument {
     /**
      * Returns a text.
      *
-     * @param name its name
      * @return the text of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
@@ -90,7 +89,6 @@ public final class YDocument {
     /**
      * Returns an array.
      *
-     * @param name its name
      * @return the array of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
@@ -101,7 +99,6 @@ public final class YDocument {
     /**
      * Returns a map.
      *
-     * @param name its name
      * @return the map of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
@@ -112,7 +109,6 @@ public final class YDocument {
     /**
      * Returns a page as edited by ProseMirror, Tiptap and others: elements with attributes, which contain text.
      *
-     * @param name its name
      * @return the fragment of that name
      * @throws IllegalArgumentException if the name is used for another kind of shared type
      */
@@ -131,11 +127,7 @@ public final class YDocument {
         return YType.of(root);
     }
 
-    /**
-     * Returns the names of all shared types that were requested here, or written to at any peer.
-     *
-     * @return the names
-     */
+    /** Returns the names of all shared types that were requested here, or written to at any peer. */
     public Set<String> names() {
         return Collections.unmodifiableSet(new TreeSet<>(store.roots.keySet()));
     }
@@ -318,7 +310,6 @@ public final class YDocument {
      * Applies an update of a peer: the result of {@code Y.encodeStateAsUpdate}, or the data of the event {@code update}. The same updates
      * lead to the same document, in any order and however often each is applied.
      *
-     * @param update the update
      * @throws org.crdt4j.error.CorruptDataException if it is invalid; nothing has changed
      * @throws LimitExceededException if it depends on missing updates, and {@link #MAX_WAITING_BYTES} already wait; nothing has changed
      */
@@ -326,11 +317,7 @@ public final class YDocument {
         apply(update, FIRST);
     }
 
-    /**
-     * Applies an update in version 2 of the format, {@code Y.encodeStateAsUpdateV2}. See {@link #apply}.
-     *
-     * @param update the update
-     */
+    /** Applies an update in version 2 of the format, {@code Y.encodeStateAsUpdateV2}. See {@link #apply}. */
     public void applyV2(byte[] update) {
         apply(update, SECOND);
     }
@@ -394,8 +381,6 @@ public final class YDocument {
 
     /**
      * Returns whether received updates depend on missing ones. {@link #encode} and {@link #updateSince} include them.
-     *
-     * @return whether updates are missing
      */
     public boolean isWaiting() {
         return intake.isWaiting();
@@ -431,7 +416,6 @@ public final class YDocument {
     /**
      * Returns everything that a peer lacks.
      *
-     * @param stateVector the state vector of the peer
      * @return the same as {@code Y.encodeStateAsUpdate} with a state vector
      * @throws org.crdt4j.error.CorruptDataException if it is invalid
      */

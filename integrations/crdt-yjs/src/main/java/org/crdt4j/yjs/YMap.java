@@ -55,7 +55,6 @@ public final class YMap extends YType {
     /**
      * Returns the value of a key.
      *
-     * @param key the key
      * @return the value, or the shared type; null if there is none
      */
     public @Nullable Object get(String key) {
@@ -65,8 +64,6 @@ public final class YMap extends YType {
     /**
      * Sets the value of a key.
      *
-     * @param key the key
-     * @param value the value
      * @throws IllegalArgumentException if JavaScript has no such value
      */
     public void put(String key, @Nullable Object value) {
@@ -78,7 +75,6 @@ public final class YMap extends YType {
     /**
      * Sets a new text as the value of a key, replacing the previous value.
      *
-     * @param key the key
      * @return the new text
      */
     public YText putText(String key) {
@@ -88,7 +84,6 @@ public final class YMap extends YType {
     /**
      * Sets a new array as the value of a key, replacing the previous value.
      *
-     * @param key the key
      * @return the new array
      */
     public YArray putArray(String key) {
@@ -98,7 +93,6 @@ public final class YMap extends YType {
     /**
      * Sets a new map as the value of a key, replacing the previous value.
      *
-     * @param key the key
      * @return the new map
      */
     public YMap putMap(String key) {
@@ -112,11 +106,7 @@ public final class YMap extends YType {
         return put.get(0);
     }
 
-    /**
-     * Removes a key.
-     *
-     * @param key the key
-     */
+    /** Removes a key. */
     public void remove(String key) {
         Objects.requireNonNull(key, "key");
         edit(() -> new Editing(branch).remove(key));

@@ -42,7 +42,6 @@ public record YPosition(String json) {
     /**
      * Creates a position from its JSON.
      *
-     * @param json the result of {@code Y.relativePositionToJSON} as text
      * @throws CorruptDataException if it is not a position
      */
     public YPosition {
@@ -57,7 +56,6 @@ public record YPosition(String json) {
      *
      * @param type a text, an array or a page
      * @param index the index of the element, or the length for the end
-     * @return the position
      */
     public static YPosition before(YType type, int index) {
         return of(type, index, 0);
@@ -68,7 +66,6 @@ public record YPosition(String json) {
      *
      * @param type a text, an array or a page
      * @param index the index after the element, or 0 for the beginning
-     * @return the position
      */
     public static YPosition after(YType type, int index) {
         return of(type, index, -1);

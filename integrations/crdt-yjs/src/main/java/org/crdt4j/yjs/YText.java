@@ -51,12 +51,7 @@ public final class YText extends YType {
         return branch.length;
     }
 
-    /**
-     * Inserts text with the attributes of the text before it.
-     *
-     * @param index its index
-     * @param text the text
-     */
+    /** Inserts text with the attributes of the text before it. */
     public void insert(int index, String text) {
         checkRange(index, 0, length());
         if (!text.isEmpty()) {
@@ -67,8 +62,6 @@ public final class YText extends YType {
     /**
      * Inserts text with exactly these attributes.
      *
-     * @param index its index
-     * @param text the text
      * @param attributes for instance {@code Map.of("bold", true)}; the values must be valid in JSON
      */
     public void insert(int index, String text, Map<String, ?> attributes) {
@@ -82,9 +75,7 @@ public final class YText extends YType {
     /**
      * Inserts an embedded value, such as a picture.
      *
-     * @param index its index
      * @param value a value that the editors support, for instance {@code Map.of("image", address)}; it must be valid in JSON
-     * @param attributes its attributes
      */
     public void insertEmbed(int index, Object value, Map<String, ?> attributes) {
         checkRange(index, 0, length());

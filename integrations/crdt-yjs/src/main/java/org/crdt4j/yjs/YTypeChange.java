@@ -28,15 +28,7 @@ public record YTypeChange(
         Map<String, @Nullable Object> entries,
         Set<String> removed) {
 
-    /**
-     * Creates a change with copies of the collections.
-     *
-     * @param path its path after the change: the name of the root, then keys and indexes
-     * @param text the changes of a text
-     * @param splices the changes of an array, or of the children of an element, to be applied one after the other from left to right
-     * @param entries the keys of a map, or the attributes of an element, with a new value
-     * @param removed the keys or attributes that were removed
-     */
+    /** Creates a change with copies of the collections. */
     public YTypeChange {
         path = List.copyOf(path);
         Objects.requireNonNull(text, "text");
@@ -54,13 +46,7 @@ public record YTypeChange(
      */
     public record Splice(int index, int removed, List<@Nullable Object> inserted) {
 
-        /**
-         * Creates a splice with a copy of the list.
-         *
-         * @param index the index after the previous splices
-         * @param removed the number of removed elements
-         * @param inserted the new elements
-         */
+        /** Creates a splice with a copy of the list. */
         public Splice {
             Objects.checkIndex(index, Integer.MAX_VALUE);
             Objects.checkIndex(removed, Integer.MAX_VALUE);

@@ -39,7 +39,6 @@ public final class YXmlElement extends YXmlFragment {
     /**
      * Returns the value of an attribute.
      *
-     * @param name its name
      * @return its value, null if there is none
      */
     public @Nullable Object attribute(String name) {
@@ -49,7 +48,6 @@ public final class YXmlElement extends YXmlFragment {
     /**
      * Sets an attribute.
      *
-     * @param name its name
      * @param value its value; most editors expect strings, ProseMirror also accepts numbers
      */
     public void setAttribute(String name, Object value) {
@@ -58,11 +56,7 @@ public final class YXmlElement extends YXmlFragment {
         edit(() -> new Editing(branch).set(name, copy));
     }
 
-    /**
-     * Removes an attribute.
-     *
-     * @param name its name
-     */
+    /** Removes an attribute. */
     public void removeAttribute(String name) {
         Objects.requireNonNull(name, "name");
         edit(() -> new Editing(branch).remove(name));

@@ -25,11 +25,7 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
         return (String) super.value();
     }
 
-    /**
-     * Returns the number of children.
-     *
-     * @return the number of children
-     */
+    /** Returns the number of children. */
     public final int size() {
         return branch.length;
     }
@@ -37,7 +33,6 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
     /**
      * Returns a child.
      *
-     * @param index its index
      * @return a {@link YXmlElement} or a {@link YText}
      */
     public final YType get(int index) {
@@ -62,7 +57,6 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
     /**
      * Inserts an element.
      *
-     * @param index its index
      * @param name its name, for instance {@code paragraph}
      * @return the new element
      */
@@ -73,7 +67,6 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
     /**
      * Inserts a text.
      *
-     * @param index its index
      * @return the new text
      */
     public final YText insertText(int index) {

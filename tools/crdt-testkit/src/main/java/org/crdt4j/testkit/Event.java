@@ -43,11 +43,7 @@ public final class Event<O> {
         return origin;
     }
 
-    /**
-     * Returns the operation.
-     *
-     * @return the operation
-     */
+    /** Returns the operation. */
     public O operation() {
         return operation;
     }
@@ -73,7 +69,6 @@ public final class Event<O> {
     /**
      * Returns whether this event has seen another one.
      *
-     * @param other the other event
      * @return whether the other happened before this one
      */
     public boolean saw(Event<O> other) {

@@ -59,7 +59,6 @@ public final class History<O> {
      * those that had already ended there.
      *
      * @param ends whether its first argument, which has seen the second, ends the effect of the second
-     * @return the remaining events
      */
     public List<Event<O>> remaining(BiPredicate<Event<O>, Event<O>> ends) {
         return survivors((event, seen) -> Stream.concat(
@@ -99,7 +98,6 @@ public final class History<O> {
     /**
      * Returns the view of the author of an event.
      *
-     * @param event the event
      * @return the history that was visible to the author when it created the event, without the event
      */
     public History<O> past(Event<O> event) {

@@ -15,17 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Law<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
 
-    /**
-     * Called before the first step, when all replicas are empty.
-     *
-     * @param run the simulation
-     */
+    /** Called before the first step, when all replicas are empty. */
     default void began(Simulation<T, D, C, O> run) {}
 
     /**
      * Called after a local operation.
      *
-     * @param run the simulation
      * @param member the replica
      * @param before the state before, if this step is probed
      * @param event the operation
@@ -37,10 +32,8 @@ public interface Law<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     /**
      * Called after a delta was joined.
      *
-     * @param run the simulation
      * @param member the replica
      * @param before the state before, if this step is probed
-     * @param delta the delta
      * @param grew what the join returned
      */
     default void joined(
@@ -49,7 +42,6 @@ public interface Law<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     /**
      * Called after a replica has joined all that it lacked from another one.
      *
-     * @param run the simulation
      * @param from the sender
      * @param to the receiver
      */
@@ -58,25 +50,15 @@ public interface Law<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     /**
      * Called after a replica has compacted.
      *
-     * @param run the simulation
      * @param member the replica
-     * @param valueBefore the value before
      * @param before the state before, in about half of the histories
      */
     default void compacted(
             Simulation<T, D, C, O> run, Member<T, D, C> member, Object valueBefore, @Nullable D before) {}
 
-    /**
-     * Called after each step.
-     *
-     * @param run the simulation
-     */
+    /** Called after each step. */
     default void stepped(Simulation<T, D, C, O> run) {}
 
-    /**
-     * Called at the end, after a full exchange between all replicas.
-     *
-     * @param run the simulation
-     */
+    /** Called at the end, after a full exchange between all replicas. */
     default void ended(Simulation<T, D, C, O> run) {}
 }

@@ -36,7 +36,6 @@ public final class Laws<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * @param <C> their change reports
      * @param <O> their operations
      * @param subject the type
-     * @return the check
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, O> Laws<T, D, C, O> of(Subject<T, D, C, O> subject) {
         return new Laws<>(
@@ -60,7 +59,6 @@ public final class Laws<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * @param <O> their operations
      * @param subject the type
      * @param law creates the law, for instance {@code SpecificationLaws::new}
-     * @return the check
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, O> Laws<T, D, C, O> only(
             Subject<T, D, C, O> subject, Supplier<Law<T, D, C, O>> law) {
@@ -93,7 +91,6 @@ public final class Laws<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
     /**
      * Checks the history of a schedule.
      *
-     * @param schedule the schedule
      * @throws LawViolation if a law does not hold, with the shortest history found that violates it
      */
     public void check(Schedule schedule) {

@@ -59,20 +59,12 @@ public final class Member<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return index;
     }
 
-    /**
-     * Returns the live object.
-     *
-     * @return the object
-     */
+    /** Returns the live object. */
     public T object() {
         return object;
     }
 
-    /**
-     * Returns the identity of the replica.
-     *
-     * @return its identity
-     */
+    /** Returns the identity of the replica. */
     public ReplicaId id() {
         return surroundings.id;
     }

@@ -79,7 +79,6 @@ public final class OperationLaws<
      * @param subject the state-based flavour, and the actions
      * @param flavour the operation-based flavour
      * @param preparer prepares an action on an object of the operation-based flavour, and returns the operation
-     * @return the laws
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, A, X extends OpCrdt<O, S, ?>, O, S extends Delta<S>>
             OperationLaws<T, D, C, A, X, O, S> of(
@@ -95,9 +94,7 @@ public final class OperationLaws<
      *
      * @param <O> the operations
      * @param <V> the values
-     * @param type the type
      * @param generator returns a random operation that makes sense for a value; it must use only the given source of randomness
-     * @return the laws
      */
     public static <O, V> OperationLaws<?, ?, ?, O, PureOperationLog<O, V>, O, PureLog<O>> ofPure(
             OpType<PureOperationLog<O, V>, O, PureLog<O>> type, BiFunction<RandomGenerator, V, O> generator) {

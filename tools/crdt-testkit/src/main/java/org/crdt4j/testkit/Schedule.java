@@ -18,13 +18,7 @@ import java.util.random.RandomGenerator;
  */
 public record Schedule(long seed, int replicas, List<Step> steps) {
 
-    /**
-     * Creates a schedule with a copy of the list.
-     *
-     * @param seed the seed it was created from
-     * @param replicas the number of replicas
-     * @param steps the steps
-     */
+    /** Creates a schedule with a copy of the list. */
     public Schedule {
         steps = List.copyOf(steps);
     }
@@ -33,7 +27,6 @@ public record Schedule(long seed, int replicas, List<Step> steps) {
      * Creates a random schedule of 3 to 5 replicas and 20 to 60 steps.
      *
      * @param seed determines the schedule
-     * @return the schedule
      */
     public static Schedule random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -47,7 +40,6 @@ public record Schedule(long seed, int replicas, List<Step> steps) {
      * @param seed determines the schedule
      * @param replicas the number of replicas
      * @param length the number of steps
-     * @return the schedule
      */
     public static Schedule random(long seed, int replicas, int length) {
         return new Schedule(seed, replicas, new Draft(new SplittableRandom(~seed), replicas).steps(length));

@@ -62,29 +62,17 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         lookEvery = random.nextBoolean() ? 1 : RARELY;
     }
 
-    /**
-     * Returns the type under test.
-     *
-     * @return the subject
-     */
+    /** Returns the type under test. */
     public Subject<T, D, C, O> subject() {
         return subject;
     }
 
-    /**
-     * Returns the schedule.
-     *
-     * @return the schedule
-     */
+    /** Returns the schedule. */
     public Schedule schedule() {
         return schedule;
     }
 
-    /**
-     * Returns all replicas.
-     *
-     * @return the replicas
-     */
+    /** Returns all replicas. */
     public List<Member<T, D, C>> members() {
         return List.copyOf(members);
     }
@@ -93,7 +81,6 @@ public final class Simulation<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * Returns the events visible at a replica.
      *
      * @param member the replica
-     * @return its history
      */
     public History<O> history(Member<T, D, C> member) {
         return new History<>(events, member.sight().copy());

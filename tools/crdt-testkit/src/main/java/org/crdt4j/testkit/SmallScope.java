@@ -50,7 +50,6 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * @param <O> their operations
      * @param subject the type
      * @param operations the operations of the histories; histories in which the type refuses one are skipped
-     * @return the check
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, O> SmallScope<T, D, C, O> of(
             Subject<T, D, C, O> subject, List<O> operations) {
@@ -61,7 +60,6 @@ public final class SmallScope<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * Returns a quicker check of all shorter histories and a sample of the longest ones. The sample is always the same.
      *
      * @param oneIn checks one in this many of the longest histories; 1 checks all
-     * @return the check
      * @throws IllegalArgumentException if the number is not positive
      */
     public SmallScope<T, D, C, O> sampling(int oneIn) {

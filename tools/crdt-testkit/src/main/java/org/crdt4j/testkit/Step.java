@@ -37,13 +37,7 @@ public sealed interface Step {
      */
     record Deliver(List<Integer> parcels, int to, boolean probed) implements Step {
 
-        /**
-         * Creates a step with a copy of the list.
-         *
-         * @param parcels the names of the parcels
-         * @param to the receiver
-         * @param probed whether the states before and after are read
-         */
+        /** Creates a step with a copy of the list. */
         public Deliver {
             parcels = List.copyOf(parcels);
         }
@@ -62,11 +56,7 @@ public sealed interface Step {
     /** All replicas exchange everything. */
     record Meet() implements Step {}
 
-    /**
-     * A replica compacts the events that are stable.
-     *
-     * @param replica the replica
-     */
+    /** A replica compacts the events that are stable. */
     record Compact(int replica) implements Step {}
 
     /**

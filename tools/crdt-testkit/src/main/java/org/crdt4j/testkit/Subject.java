@@ -59,11 +59,9 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
      * @param <D> its deltas
      * @param <C> its change reports
      * @param <O> its operations
-     * @param type the type
      * @param generator returns a random operation that makes sense for the current object; it must use only the given source of randomness
      * @param mutator performs an operation on an object, and returns the delta
      * @param specification defines the value
-     * @return the subject
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C, O> Subject<T, D, C, O> of(
             CrdtType<T, D, C> type,
@@ -121,11 +119,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         return new Subject<>(type, generator, mutator, specification, carried, reported, hearing, false, codec);
     }
 
-    /**
-     * Returns the type.
-     *
-     * @return the type
-     */
+    /** Returns the type. */
     public CrdtType<T, D, C> type() {
         return type;
     }
@@ -156,11 +150,7 @@ public final class Subject<T extends Crdt<D, C>, D extends Delta<D>, C, O> {
         return new Subject<>(type, generator, mutator, specification, carried, reported, hearing, compacting, newCodec);
     }
 
-    /**
-     * Returns the codec for deltas.
-     *
-     * @return the codec
-     */
+    /** Returns the codec for deltas. */
     public Codec codec() {
         return codec;
     }

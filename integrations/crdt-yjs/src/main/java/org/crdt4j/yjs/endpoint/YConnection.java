@@ -4,11 +4,7 @@ package org.crdt4j.yjs.endpoint;
 /** The connection to one browser, implemented for a web server. It is never called by two threads at the same time. */
 public interface YConnection {
 
-    /**
-     * Sends a binary message. Must not block: add it to the socket's queue.
-     *
-     * @param message the message
-     */
+    /** Sends a binary message. Must not block: add it to the socket's queue. */
     void send(byte[] message);
 
     /**

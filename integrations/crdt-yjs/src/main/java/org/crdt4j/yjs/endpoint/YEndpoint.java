@@ -73,7 +73,6 @@ public final class YEndpoint<U> {
      * @param document the name of the document in the replica; it is created by the first edit. If users choose names, add a prefix, so
      * that they cannot access other objects
      * @param user the user, authenticated by the web server
-     * @param connection the connection to the browser
      * @return the session, which receives the browser's messages
      * @throws IllegalArgumentException if the name is invalid for the replica
      */

@@ -83,8 +83,6 @@ public final class YSession implements AutoCloseable {
 
     /**
      * Handles a binary message of the browser. A message that is invalid or exceeds a limit changes nothing and closes the connection.
-     *
-     * @param message the message
      */
     public void receive(byte[] message) {
         if (isClosed()) {

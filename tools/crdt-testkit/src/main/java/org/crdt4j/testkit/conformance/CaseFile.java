@@ -29,7 +29,6 @@ public final class CaseFile {
     /**
      * Reads the cases of a file.
      *
-     * @param file the file
      * @return its cases in order
      * @throws MalformedFileException if it cannot be read, is not JSON, or does not have this format; steps are checked when a case is run
      */

@@ -26,16 +26,7 @@ public record ConformanceCase(
 
     private static final String NON_CAUSAL = "non-causal";
 
-    /**
-     * Creates a case with copies of the collections.
-     *
-     * @param id its name
-     * @param type the name of the type under test
-     * @param replicas the names of the replicas, which start empty
-     * @param tags its properties
-     * @param steps the operations, exchanges and expectations, not yet validated
-     * @param properties the expected properties of a text after the last step at every replica, null if there are none
-     */
+    /** Creates a case with copies of the collections. */
     public ConformanceCase {
         replicas = List.copyOf(replicas);
         tags = Set.copyOf(tags);
@@ -46,7 +37,6 @@ public record ConformanceCase(
      * Runs this case.
      *
      * @param <S> what the replicas exchange
-     * @param adapter the type
      * @return the outcome
      */
     public <S> Outcome run(TypeAdapter<S> adapter) {

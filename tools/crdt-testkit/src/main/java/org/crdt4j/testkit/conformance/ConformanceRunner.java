@@ -86,7 +86,6 @@ public final class ConformanceRunner {
     /**
      * Runs one case in all flavours of its type.
      *
-     * @param given the case
      * @param lines receives the lines of the report
      * @return the outcome; failed if any flavour failed
      */
@@ -117,14 +116,7 @@ public final class ConformanceRunner {
      */
     public record Summary(int passed, int failed, int skipped, List<String> malformed) {
 
-        /**
-         * Creates a summary with a copy of the list.
-         *
-         * @param passed the number of cases that passed
-         * @param failed the number of cases that failed
-         * @param skipped the number of cases that were not run
-         * @param malformed an error message for each file that could not be read
-         */
+        /** Creates a summary with a copy of the list. */
         public Summary {
             malformed = List.copyOf(malformed);
         }

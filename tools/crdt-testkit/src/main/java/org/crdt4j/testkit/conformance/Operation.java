@@ -20,13 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Operation(
         String name, List<Object> arguments, @Nullable HybridTimestamp time) {
 
-    /**
-     * Creates an operation with a copy of the arguments.
-     *
-     * @param name its name
-     * @param arguments its arguments
-     * @param time the explicit time, null if the case has none; the times of a case keep the order of its {@code ts}, not their distance
-     */
+    /** Creates an operation with a copy of the arguments. */
     public Operation {
         Objects.requireNonNull(name, "name");
         arguments = List.copyOf(arguments);
@@ -36,7 +30,6 @@ public record Operation(
      * Returns an argument.
      *
      * @param index its index, from 0
-     * @return the value
      * @throws MalformedCaseException if it is missing
      */
     public Object value(int index) {
@@ -50,7 +43,6 @@ public record Operation(
      * Returns an argument as text.
      *
      * @param index its index, from 0
-     * @return the text
      * @throws MalformedCaseException if it is missing or not a text
      */
     public String text(int index) {
@@ -64,7 +56,6 @@ public record Operation(
      * Returns an argument as the key of a map. The keys of JSON objects are texts, so other values are converted to their JSON text.
      *
      * @param index its index, from 0
-     * @return the key
      * @throws MalformedCaseException if it is missing
      */
     public String key(int index) {
@@ -75,7 +66,6 @@ public record Operation(
      * Returns an argument as a whole number of any size.
      *
      * @param index its index, from 0
-     * @return the number
      * @throws MalformedCaseException if it is missing or not a whole number
      */
     public BigInteger number(int index) {
@@ -100,7 +90,6 @@ public record Operation(
      * Returns an argument as an operation on a nested object, {@code {type, op, args}}, with the time of this operation.
      *
      * @param index its index, from 0
-     * @return the operation
      * @throws MalformedCaseException if it is missing or malformed
      */
     public Nested nested(int index) {
@@ -117,11 +106,6 @@ public record Operation(
         return time == null ? stated : stated + " at " + time;
     }
 
-    /**
-     * An operation on an object in a map.
-     *
-     * @param type the type of the object
-     * @param operation the operation
-     */
+    /** An operation on an object in a map. */
     public record Nested(String type, Operation operation) {}
 }

@@ -43,7 +43,6 @@ public final class OperationAdapter<T extends OpCrdt<O, ?, ?>, O> implements Typ
      * @param <T> the live objects
      * @param <O> their operations
      * @param objects creates empty objects
-     * @return the adapter
      */
     public static <T extends OpCrdt<O, ?, ?>, O> OperationAdapter<T, O> of(Supplier<? extends T> objects) {
         return new OperationAdapter<>(Objects.requireNonNull(objects, "objects"), Map.of(), OpCrdt::value);

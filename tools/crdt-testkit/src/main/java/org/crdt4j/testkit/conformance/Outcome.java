@@ -7,7 +7,6 @@ public sealed interface Outcome {
     /**
      * Returns the line of the report.
      *
-     * @param caseName the name of the case
      * @return {@code ok}, {@code FAIL} or {@code skip}, the name, and the reason
      */
     String line(String caseName);
@@ -32,11 +31,7 @@ public sealed interface Outcome {
         }
     }
 
-    /**
-     * The case was not run.
-     *
-     * @param reason the reason
-     */
+    /** The case was not run. */
     record Skipped(String reason) implements Outcome {
         @Override
         public String line(String caseName) {

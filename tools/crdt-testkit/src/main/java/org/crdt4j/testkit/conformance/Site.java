@@ -39,20 +39,12 @@ public final class Site {
         return ReplicaId.of(1L + index);
     }
 
-    /**
-     * Returns the name of this replica.
-     *
-     * @return the name
-     */
+    /** Returns the name of this replica. */
     public String name() {
         return name;
     }
 
-    /**
-     * Returns the identity of this replica.
-     *
-     * @return the identity
-     */
+    /** Returns the identity of this replica. */
     public ReplicaId replica() {
         return replica;
     }
@@ -61,7 +53,6 @@ public final class Site {
      * Returns the identity of a replica of the case.
      *
      * @param other its name
-     * @return its identity
      */
     public ReplicaId replica(String other) {
         if (!replicas.contains(other)) {
@@ -74,17 +65,12 @@ public final class Site {
      * Returns the name of a replica of the case.
      *
      * @param other its identity
-     * @return its name
      */
     public String name(ReplicaId other) {
         return replicas.get((int) other.id() - 1);
     }
 
-    /**
-     * Returns the hybrid clock of this replica. Its physical clock shows the last {@code ts} of this replica.
-     *
-     * @return the clock
-     */
+    /** Returns the hybrid clock of this replica. Its physical clock shows the last {@code ts} of this replica. */
     public HybridClock clock() {
         return clock;
     }

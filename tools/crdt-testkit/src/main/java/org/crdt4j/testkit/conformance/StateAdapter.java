@@ -52,8 +52,6 @@ public final class StateAdapter<T extends Crdt<D, C>, D extends Delta<D>, C> imp
      * @param <T> the live objects
      * @param <D> their deltas
      * @param <C> their change reports
-     * @param type the type
-     * @return the adapter
      */
     public static <T extends Crdt<D, C>, D extends Delta<D>, C> StateAdapter<T, D, C> of(CrdtType<T, D, C> type) {
         return new StateAdapter<>(Objects.requireNonNull(type, "type"), Map.of(), Crdt::value, (live, site) -> {});

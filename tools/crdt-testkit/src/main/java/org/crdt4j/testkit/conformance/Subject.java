@@ -30,11 +30,7 @@ public interface Subject<S> {
      */
     boolean receive(S message);
 
-    /**
-     * Returns the whole state of this replica.
-     *
-     * @return the state
-     */
+    /** Returns the whole state of this replica. */
     S state();
 
     /**

@@ -14,7 +14,6 @@ public interface TypeAdapter<S> {
      * Creates an empty live object.
      *
      * @param site its replica
-     * @return the object
      */
     Subject<S> create(Site site);
 

@@ -29,11 +29,7 @@ public final class TypeRegistry {
         return EMPTY;
     }
 
-    /**
-     * Returns a registry with the types of this project.
-     *
-     * @return the registry
-     */
+    /** Returns a registry with the types of this project. */
     public static TypeRegistry builtin() {
         return BuiltinAdapters.registry();
     }
@@ -42,7 +38,6 @@ public final class TypeRegistry {
      * Adds a type, or replaces its adapter.
      *
      * @param name its name in cases
-     * @param adapter its adapter
      * @return the registry
      */
     public TypeRegistry with(String name, TypeAdapter<?> adapter) {
@@ -53,7 +48,6 @@ public final class TypeRegistry {
      * Adds an operation-based flavour of a type, for which the same cases are run as well.
      *
      * @param name the name of the type in cases
-     * @param adapter the adapter of the operation-based flavour
      * @return the registry
      */
     public TypeRegistry withOperationBased(String name, TypeAdapter<?> adapter) {
@@ -67,11 +61,7 @@ public final class TypeRegistry {
         return more;
     }
 
-    /**
-     * Returns the known types.
-     *
-     * @return their names
-     */
+    /** Returns the known types. */
     public Set<String> names() {
         return Set.copyOf(adapters.keySet());
     }

@@ -36,7 +36,6 @@ public final class Values {
      * #NULL}, and keys of maps are texts; nested values likewise. A {@link Set} stays a set.
      *
      * @param value the value of a live object
-     * @return the plain form
      */
     public static Object plain(@Nullable Object value) {
         if (value == null) {
@@ -125,7 +124,6 @@ public final class Values {
      * Formats a value as JSON text. The elements of sets are sorted alphabetically.
      *
      * @param value a plain value
-     * @return the text
      */
     public static String show(Object value) {
         if (value instanceof String text) {

@@ -57,7 +57,6 @@ public final class FaultProxy implements AutoCloseable {
      * Starts a proxy on a free port. It closes incoming connections until {@link #forwardTo} is called.
      *
      * @param faults what happens to messages
-     * @return the proxy
      * @throws IOException if it cannot listen
      */
     public static FaultProxy listen(FrameFaults faults) throws IOException {

@@ -15,14 +15,7 @@ public record FrameFaults(long seed, double lost, double twice, double overtaken
     /** No faults: every message arrives once and in order. */
     public static final FrameFaults NONE = new FrameFaults(0, 0, 0, 0);
 
-    /**
-     * Validates the shares.
-     *
-     * @param seed selects the affected messages
-     * @param lost the share of messages that never arrives, from 0 to 1
-     * @param twice the share that arrives a second time, a little later
-     * @param overtaken the share that arrives after some later messages
-     */
+    /** Validates the shares. */
     public FrameFaults {
         if (!isPart(lost) || !isPart(twice) || !isPart(overtaken)) {
             throw new IllegalArgumentException(
@@ -37,7 +30,6 @@ public record FrameFaults(long seed, double lost, double twice, double overtaken
     /**
      * Returns the same shares with another seed.
      *
-     * @param newSeed the seed
      * @return the faults
      */
     public FrameFaults withSeed(long newSeed) {
@@ -60,7 +52,6 @@ public record FrameFaults(long seed, double lost, double twice, double overtaken
         /**
          * Adds other counts.
          *
-         * @param other the other counts
          * @return the sums
          */
         public Counts plus(Counts other) {
