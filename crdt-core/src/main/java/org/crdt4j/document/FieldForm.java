@@ -149,8 +149,8 @@ record FieldForm(
 
     /* A hidden item is in neither copy, so the edit keeps it like an item that has arrived since. */
     private Runnable list(Place place, List<?> before, List<?> after) {
-        StoredList present =
-                new StoredList(kind == Kind.LIST ? place.list() : place.movableList(), form, place.toString());
+        StoredList present = new StoredList(
+                List.copyOf(kind == Kind.LIST ? place.list() : place.movableList()), form, place.toString());
         List<Object> old = present.storedFormOf(before);
         List<Object> now = present.storedFormOf(after);
         Set<Object> known = new HashSet<>(old);

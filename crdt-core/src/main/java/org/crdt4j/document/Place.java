@@ -151,23 +151,24 @@ public final class Place {
     }
 
     /**
-     * Returns the elements of the list.
+     * Returns the elements of the list, as a snapshot that copies nothing.
      *
      * @param <E> the static type of the elements
      * @return the current elements, empty if the list is absent
      */
     public <E> List<E> list() {
-        return document.readAt(names, Kind.LIST, Sequence<E>::value).orElse(List.of());
+        return document.readAt(names, Kind.LIST, Sequence<E>::snapshot).orElse(List.of());
     }
 
     /**
-     * Returns the elements of the movable list.
+     * Returns the elements of the movable list, as a snapshot that copies nothing.
      *
      * @param <E> the static type of the elements
      * @return the current elements, empty if the list is absent
      */
     public <E> List<E> movableList() {
-        return document.readAt(names, Kind.MOVABLE_LIST, MovableList<E>::value).orElse(List.of());
+        return document.readAt(names, Kind.MOVABLE_LIST, MovableList<E>::snapshot)
+                .orElse(List.of());
     }
 
     /**

@@ -225,7 +225,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Returns the names of the objects that are not empty.
+     * Returns the names of the objects that are not empty. Visits all objects.
      *
      * @return the names, sorted
      */

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -123,10 +125,12 @@ final class Items<E> {
 
     /** Returns the values without copying them. */
     List<E> view() {
-        return new View();
+        return Collections.unmodifiableList(new View());
     }
 
-    private final class View extends AbstractList<E> implements RandomAccess {
+    private final class View extends AbstractList<E> implements RandomAccess, Serializable {
+
+        private static final long serialVersionUID = 1L;
 
         @Override
         public E get(int index) {
@@ -136,6 +140,15 @@ final class Items<E> {
         @Override
         public int size() {
             return tree.size();
+        }
+
+        @Override
+        public Object[] toArray() {
+            return values().toArray();
+        }
+
+        private Object writeReplace() {
+            return values();
         }
     }
 

@@ -190,7 +190,12 @@ class ReplicaViewsTest {
         replica.counterMap("counts").increment("d");
         replica.confirmationSet("paid").confirm("e");
         replica.multiMap("tags").put("f", "g");
+        ReplicatedDocument document = replica.document("lists");
+        document.update(it -> it.at("h").updateList(list -> list.add("i")));
+        document.update(it -> it.at("j").updateMovableList(list -> list.add("k")));
         List<Object> snapshots = List.of(
+                document.read(it -> it.at("h").list()),
+                document.read(it -> it.at("j").movableList()),
                 replica.growOnlySet("seen").snapshot(),
                 replica.twoPhaseSet("used").snapshot(),
                 replica.map("prices").snapshot(),

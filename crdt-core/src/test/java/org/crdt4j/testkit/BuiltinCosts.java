@@ -388,6 +388,15 @@ final class BuiltinCosts {
                 .change("insert", (list, n) -> list.add(n, -n))
                 .change("remove", (list, n) -> list.remove(n))
                 .query("size and get", list -> use(list.size(), list.get(7)));
+        field(Sequence.type(), (place, n) -> place.updateList(list -> list.add(n)))
+                .query(
+                        "size and get",
+                        place -> use(place.list().size(), place.list().get(7)));
+        field(MovableList.type(), (place, n) -> place.updateMovableList(list -> list.add(n)))
+                .query(
+                        "size and get",
+                        place -> use(
+                                place.movableList().size(), place.movableList().get(7)));
         listQueries(handle(Sequence.type(), ReplicaObjects::<Integer>list, (list, n) -> list.add(n)));
         type(MovableList.<Integer>type(), (list, n) -> list.add(n))
                 .also(Placement.inDocument(Place::updateMovableList))
