@@ -438,6 +438,23 @@ class RestoredBackupTest {
     }
 
     @Test
+    void lostPushThatWaitsAtAPeer_isNotAppliedToTheOtherHistory() {
+        Shop shop = new Shop();
+        shop.us.receive(Talk.push(
+                shop.eu,
+                eu -> eu.update(tx -> {
+                    tx.counter("lost").increment();
+                    tx.counter("sold").increment();
+                })));
+        Replica restored = open(EU, shop.backup);
+        count(restored, 3);
+        restored.messagesSince(VersionVector.empty()).forEachRemaining(shop.us::receive);
+        assertSales(13, restored, shop.us);
+        assertEquals(0, shop.us.counter("lost").value());
+        assertEquals(1, shop.us.stats().refused().get("DuplicateReplicaException"));
+    }
+
+    @Test
     void backupThatIsOpenedTwiceUnderOneLaterIncarnation_isRepaired() {
         Shop shop = new Shop();
         Replica first = open(EU.nextIncarnation(), copy(shop.backup));

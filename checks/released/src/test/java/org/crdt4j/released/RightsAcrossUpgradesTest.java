@@ -30,8 +30,9 @@ final class RightsAcrossUpgradesTest {
         AnyShop old = version.start(AnyShop.class, ShopProgram.class);
         assertEquals(10, old.restock(directory, ""));
         assertEquals(20, today.restock(directory, ""));
-        assertEquals(30, old.restock(directory, how));
-        assertEquals(40, today.restock(directory, ""));
+        assertEquals(30, today.restock(directory, how));
+        assertEquals(40, old.restock(directory, how));
+        assertEquals(50, today.restock(directory, ""));
     }
 
     @Test

@@ -125,7 +125,12 @@ public final class Openings {
         }
         long known = spans.get(spans.size() - 1).last;
         boolean mayHideFork = known < push.first() - 1 && known >= received.max(push.origin());
-        return !mayHideFork && conflictWith(Stamps.of(push)) == null;
+        return !mayHideFork && !conflictsWith(push);
+    }
+
+    /** Whether a push belongs to another history of its origin than the events here. */
+    public boolean conflictsWith(Message.AnyPush push) {
+        return !isUsual(push) && conflictWith(Stamps.of(push)) != null;
     }
 
     /** Returns an opening here that has an event of one of these under another tag; null if there is none. Of its origin, it is the earliest. */

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.PushedEvent;
@@ -114,17 +113,6 @@ public final class RecentEvents {
             }
         });
         return before.build();
-    }
-
-    /** Returns the event that includes a number; null if it is not kept. */
-    public Message.@Nullable AnyPush find(ReplicaId origin, long number) {
-        for (int index = 0; index < size; index++) {
-            PushedEvent event = events[at(index)];
-            if (event != null && event.origin().equals(origin) && event.first() <= number && number <= event.last()) {
-                return event.written();
-            }
-        }
-        return null;
     }
 
     /** Returns the events with these numbers in the order of arrival; empty if there are too many or some are not kept. */

@@ -205,7 +205,12 @@ final class PushReceiver {
 
     /* whether an early event has now been applied, or never will be */
     private boolean isDone(Message.AnyPush event, Consumer<Message> store) {
-        if (isEarly(event)) {
+        if (state.openings().conflictsWith(event)) {
+            state.counters()
+                    .refused(new DuplicateReplicaException("a waiting push of replica " + event.origin()
+                            + " is of a history that was lost in a restore: other changes have its numbers"));
+            return true;
+        } else if (isEarly(event)) {
             return false;
         }
         try {

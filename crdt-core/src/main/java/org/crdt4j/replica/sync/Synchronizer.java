@@ -37,7 +37,7 @@ public final class Synchronizer {
     private final AnswerReceiver answers;
     private final ScanReceiver scans;
     private final PieceReceiver pieces;
-    private final BiFunction<Message, Consumer<Message>, Reaction> protocol = this::handle;
+    private final BiFunction<Message, Consumer<Message>, Reaction> protocol = this::react;
 
     public Synchronizer(
             ReplicaState state,
@@ -65,12 +65,8 @@ public final class Synchronizer {
 
     /** Handles a message, and passes on the part to store: the message itself if all of it was accepted. */
     public Reaction receive(Message message, Consumer<Message> store) {
-        return guard.receive(message, store, protocol);
-    }
-
-    private Reaction handle(Message message, Consumer<Message> store) {
-        Reaction reaction = react(message, store);
-        pushes.releaseEarly(store);
+        Reaction reaction = guard.receive(message, store, protocol);
+        pushes.releaseEarly(store); // after the message's stamp is recorded, which may rule some of them out
         return reaction;
     }
 
