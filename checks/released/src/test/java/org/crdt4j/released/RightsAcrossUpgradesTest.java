@@ -30,16 +30,29 @@ final class RightsAcrossUpgradesTest {
         AnyShop old = version.start(AnyShop.class, ShopProgram.class);
         assertEquals(10, old.restock(directory, ""));
         assertEquals(20, today.restock(directory, ""));
-        assertEquals(30, today.restock(directory, how));
+        assertEquals(30, today.restock(directory, version == ReleasedVersion.V0_1_0 ? "" : how));
         assertEquals(40, old.restock(directory, how));
         assertEquals(50, today.restock(directory, ""));
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void upgradeAfterAKill_keepsTheRights() throws IOException {
+    void firstRelease_takesADirectoryWithALaterSnapshotForACopy() throws IOException {
+        assumeStableInodes();
+        first.restock(directory, "");
+        assertEquals(20, today.restock(directory, "snapshot"));
+        assertEquals(10, first.restock(directory, ""));
+    }
+
+    private void assumeStableInodes() throws IOException {
         assumeTrue(Set.of("ext4", "xfs", "btrfs")
                 .contains(Files.getFileStore(directory).type()));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void upgradeAfterAKill_keepsTheRights() throws IOException {
+        assumeStableInodes();
         assertEquals(10, first.restock(directory, "killed"));
         assertEquals(20, today.restock(directory, ""));
         assertEquals(30, first.restock(directory, "killed"));
