@@ -13,9 +13,11 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads with a token never go back, for every type and placement of the law of costs. {@link ReadingRun} has the model. */
 class MonotonicReadsTest {
@@ -26,10 +28,22 @@ class MonotonicReadsTest {
         return LAWS.keySet().stream();
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "{0}")
     @MethodSource("types")
     void readsWithAToken_neverGoBack(String type) {
-        long seed = type.hashCode();
+        check(type, type.hashCode());
+    }
+
+    /* one type for each way in which a replica holds objects */
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"add-wins-set", "pn-counter", "text", "op-add-wins-set"})
+    void readsOfCommonTypes_neverGoBack(String type) {
+        check(type, -type.hashCode());
+    }
+
+    private static void check(String type, long firstSeed) {
+        long seed = firstSeed;
         for (CostLaws<?> laws : LAWS.get(type)) {
             check(laws, MonotonicReadsTest::token, seed++ * 1_000_000, Scale.of(1));
         }

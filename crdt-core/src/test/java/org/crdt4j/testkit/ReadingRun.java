@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -30,8 +31,8 @@ import org.crdt4j.replica.SmallMessages;
  * Four replicas on a network that loses, repeats and reorders messages, and a reader who reads after every step. Wherever the token of a read
  * is accepted later, the data must not be older.
  *
- * <p>What is older is decided without versions. If the writers take turns, the object has one history, and a read has a place in it. If they
- * write concurrently, data is older if merging the earlier read into it changes its value.
+ * <p>What is older is decided without versions. Data is older if merging the earlier read into it changes its value; a dropped object
+ * cannot be merged. If the writers take turns, the object has one history, and data is also older if it has an earlier place in it.
  */
 final class ReadingRun<T> {
 
@@ -53,8 +54,13 @@ final class ReadingRun<T> {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Envelope(int from, int to, byte[] message) {}
 
-    /* "counts" has the counter of each writer, whose events make the gaps between those of the object */
-    private record Data(Object value, Object state, List<Long> counts) {}
+    /**
+     * What a replica shows.
+     *
+     * @param place the earliest place in the history that the replica can have reached
+     * @param counts the counter of each writer, whose events make the gaps between those of the object
+     */
+    private record Data(Object value, Object state, int place, List<Long> counts) {}
 
     private record Read(String where, Data data, Predicate<Replica> isAccepted) {}
 
@@ -75,6 +81,7 @@ final class ReadingRun<T> {
     private final List<VersionVector> reported = new ArrayList<>();
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private boolean hasDropped;
     private int lastWriter;
     private int added;
     private int changed;
@@ -95,19 +102,19 @@ final class ReadingRun<T> {
             replicas.add(open(number));
             present.add(dataAt(number));
         }
-        history.add(present.get(0).value);
+        history.add(contentOf(present.get(0).state));
         fill();
         for (int step = 0; step < STEPS; step++) {
             now = now.plusMillis(1);
             step(random.nextInt(REPLICAS));
         }
-        for (int round = 0; round < 2; round++) {
-            for (int number = 0; number < REPLICAS; number++) {
-                catchUp(number, (number + 1) % REPLICAS);
-            }
+        for (int number = 0; number < 2 * REPLICAS; number++) {
+            catchUp(number % REPLICAS, (number + 1) % REPLICAS);
         }
         for (Replica replica : replicas) {
-            reads.forEach(read -> assertTrue(read.isAccepted.test(replica), "all has arrived, but not " + read));
+            reads.forEach(read -> assertTrue(
+                    read.isAccepted.test(replica),
+                    () -> replica.name() + " at " + replica.readToken() + " does not accept " + read.where));
         }
         replicas.forEach(Replica::close);
     }
@@ -184,7 +191,7 @@ final class ReadingRun<T> {
             catchUp(0, writer);
         }
         ObjIntConsumer<? super T> change = isAddition ? laws.addition() : changes.get(random.nextInt(changes.size()));
-        int element = isAddition ? added++ : changed++;
+        int element = isAddition ? 2 * added++ + 1 : changed++; // an even node of a tree needs the one before it
         write(writer, live -> change.accept(live, element));
     }
 
@@ -202,7 +209,7 @@ final class ReadingRun<T> {
 
     private void wrote(int writer) {
         lastWriter = writer;
-        history.add(dataAt(writer).value);
+        history.add(contentOf(dataAt(writer).state));
         read(writer);
     }
 
@@ -212,6 +219,7 @@ final class ReadingRun<T> {
         catchUp(lastWriter, number);
         replica.object(object, placement.type()).delete();
         changed = CHANGES;
+        hasDropped = true;
         wrote(number);
         replica.digest();
         now = now.plus(RETENTION.multipliedBy(2));
@@ -240,8 +248,12 @@ final class ReadingRun<T> {
         }
     }
 
+    /* A waiting push that takes effect during a scan ends that scan, so it can take several. */
     private void catchUp(int from, int to) {
-        if (from != to) {
+        for (int attempt = 0;
+                !replicas.get(to).version().covers(replicas.get(from).version());
+                attempt++) {
+            assertTrue(attempt < 10, "a replica catches up");
             for (byte[] message :
                     replicas.get(from).deltasSince(replicas.get(to).version())) {
                 replicas.get(to).receive(message);
@@ -265,7 +277,7 @@ final class ReadingRun<T> {
             reported.clear();
             add(new Read(
                     "the change " + version + " at " + replica.name(),
-                    new Data(data.value, data.state, List.of()),
+                    new Data(data.value, data.state, data.place, List.of()),
                     other -> hasSeen(other, version)));
         }
     }
@@ -302,12 +314,23 @@ final class ReadingRun<T> {
         if (later.value.equals(earlier.value)) {
             return false;
         }
-        int first = history.indexOf(earlier.value);
-        int last = history.lastIndexOf(later.value);
-        if (takesTurns && first >= 0 && last >= 0) {
-            return last < first;
+        int last = history.lastIndexOf(contentOf(later.state));
+        return (last >= 0 && last < earlier.place)
+                || (!hasDropped && !valueOf(placement.type(), later).equals(valueOf(placement.type(), later, earlier)));
+    }
+
+    /* Equal values can come from different changes, but equal dots cannot. The context is lost when an object is dropped. */
+    private static Object contentOf(Object state) {
+        return state instanceof Causal<?> causal ? causal.store() : state;
+    }
+
+    /* A replica that has later changes without earlier ones is at no place, and keeps its last one. */
+    private int placeOf(int number, Object state) {
+        if (!takesTurns || history.isEmpty()) {
+            return 0;
         }
-        return !takesTurns && !valueOf(placement.type(), later).equals(valueOf(placement.type(), later, earlier));
+        int before = present.get(number).place;
+        return before + Math.max(0, history.subList(before, history.size()).indexOf(contentOf(state)));
     }
 
     @SuppressWarnings("unchecked") // the states are those of this type
@@ -325,6 +348,7 @@ final class ReadingRun<T> {
         for (int writer = 0; writer < REPLICAS; writer++) {
             counts.add(replica.counter("count-" + writer).value());
         }
-        return replica.object(object, placement.type()).read(live -> new Data(live.value(), live.state(), counts));
+        return replica.object(object, placement.type())
+                .read(live -> new Data(live.value(), live.state(), placeOf(number, live.state()), counts));
     }
 }

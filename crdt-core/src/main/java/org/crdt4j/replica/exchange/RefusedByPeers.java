@@ -68,7 +68,7 @@ public final class RefusedByPeers {
         counters.add(Metric.REFUSED_BY_PEERS);
         long count = counters.get(Metric.REFUSED_BY_PEERS);
         if (Long.bitCount(count) == 1) {
-            LOGGER.log(Level.WARNING, "{0}: {1} ({2} such refusals so far)", name, message, count);
+            LOGGER.log(Level.WARNING, "{0}: {1} (refusals so far: {2})", name, message, count);
         }
         listeners.tell(new Refusal(notice.object(), notice.kind().exception(message)));
     }

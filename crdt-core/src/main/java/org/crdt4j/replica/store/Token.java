@@ -2,6 +2,7 @@
 package org.crdt4j.replica.store;
 
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CorruptDataException;
 
 /**
@@ -29,7 +30,7 @@ public record Token(VersionVector upTo, VersionVector gaps) {
                             VersionVector.parse(text.substring(0, separator)),
                             VersionVector.parse(text.substring(separator + 1)));
         } catch (CorruptDataException notVectors) {
-            throw new CorruptDataException("'" + text.substring(0, Math.min(text.length(), 100))
+            throw new CorruptDataException("'" + PrintableText.escape(text.substring(0, Math.min(text.length(), 100)))
                     + "' is not a read token: pass the whole text that toText() returned");
         }
     }
