@@ -50,11 +50,13 @@ final class CountUnion {
             sum = sum.add(BigInteger.valueOf(entry.total())).subtract(BigInteger.valueOf(entry.resetTotal()));
         }
         long total = sum.bitLength() < Long.SIZE ? sum.longValue() : sum.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
-        return CountStore.of(
+        CountStore united = CountStore.of(
                 own == null
                         ? new Entry(dot.replica(), dot.counter(), dot.counter(), total, 0, 0)
                         : new Entry(
                                 own.origin(), own.birth(), dot.counter(), total, own.resetEvent(), own.resetTotal()));
+        events.replace(united); // the context of the delta also needs the dot with which the own entry began
+        return united;
     }
 
     private static NavigableMap<ReplicaId, Entry> byOrigin(CountStore store) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.ValueChange;
@@ -150,5 +151,21 @@ class CounterMapTest {
 
     private static ValueChange<BigInteger> change(long before, long after) {
         return new ValueChange<>(BigInteger.valueOf(before), BigInteger.valueOf(after));
+    }
+
+    @Test
+    void mergeOfDivergedCounts_atAReplicaThatHasCountedItself_canBeDecoded() {
+        CounterMap<String> restored = map(2);
+        CounterMap<String> third = map(3);
+        var own = dublin.increment("tea", 1);
+        dublin.join(madrid.increment("tea", 10));
+        third.join(own);
+        third.join(restored.increment("tea", 100));
+
+        byte[] merge = Codec.standard().encode(CounterMap.type(), dublin.unite(third.frozenStore()));
+        third.join(Codec.standard().decode(CounterMap.type(), merge));
+
+        assertEquals(111, dublin.get("tea"));
+        assertEquals(111, third.get("tea"));
     }
 }
