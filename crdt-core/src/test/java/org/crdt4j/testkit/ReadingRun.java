@@ -191,7 +191,8 @@ final class ReadingRun<T> {
             catchUp(0, writer);
         }
         ObjIntConsumer<? super T> change = isAddition ? laws.addition() : changes.get(random.nextInt(changes.size()));
-        int element = isAddition ? 2 * added++ + 1 : changed++; // an even node of a tree needs the one before it
+        /* In a tree, an even node needs the one before it, and a removal affects nodes with higher numbers. */
+        int element = isAddition ? 2 * added++ + 1 : CHANGES - ++changed;
         write(writer, live -> change.accept(live, element));
     }
 
