@@ -18,7 +18,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
     /* Trailing components that were added later are left out if they have their default value. So a value that an older version can
      * represent has the same bytes as when that version writes it, and equal states have equal bytes, whichever version writes them. */
 
-    private static final int MOST_PLACES = 4_096;
+    private static final int MAX_PLACES = 4_096;
 
     static RecordClass of(Class<?> type, int id, @Nullable ClassHistory history) {
         RecordComponent[] components = type.getRecordComponents();
@@ -115,7 +115,7 @@ record RecordClass(int id, Class<?> type, Constructor<?> constructor, List<Recor
     @Override
     public Object read(ValueReader in) {
         ByteReader bytes = in.bytes();
-        int size = (int) bytes.readCount(MOST_PLACES);
+        int size = (int) bytes.readCount(MAX_PLACES);
         bytes.require(size);
         checkSize(size);
         @Nullable Object[] components = new Object[constructor.getParameterCount()];

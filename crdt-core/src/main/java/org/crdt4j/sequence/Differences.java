@@ -15,10 +15,10 @@ import java.util.Map;
  */
 final class Differences {
 
-    /* The search takes the square of the number of differences, so it stops at MOST. The range is then divided at places where both
+    /* The search takes the square of the number of differences, so it stops at MAX. The range is then divided at places where both
      * sequences match, and the parts are compared separately, at most DEPTH times. */
 
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
     private static final int DEPTH = 4;
 
     /** A range of the first sequence, and the range that replaces it in the second. */
@@ -139,7 +139,7 @@ final class Differences {
     /* Returns, for each number of differences, the furthest index in the first sequence on each diagonal; nothing if there are too many. */
     private List<int[]> search(Hunk range) {
         List<int[]> reached = new ArrayList<>();
-        int most = (int) Math.min(MOST, (long) range.to - range.from + range.otherTo - range.otherFrom);
+        int most = (int) Math.min(MAX, (long) range.to - range.from + range.otherTo - range.otherFrom);
         int[] furthest = new int[2 * most + 3];
         int middle = most + 1;
         int shift = range.otherFrom - range.from;

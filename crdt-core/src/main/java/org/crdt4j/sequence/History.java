@@ -18,7 +18,7 @@ public final class History {
     private static final int STEPS = 100;
 
     /* At this length, the log of renamings is applied to all steps and dropped. */
-    private static final int MOST_RENAMINGS = 1_000;
+    private static final int MAX_RENAMINGS = 1_000;
 
     private final int most;
 
@@ -132,7 +132,7 @@ public final class History {
 
     private void log(Renaming renaming) {
         Renamings all = renamings.and(renaming);
-        if (all.size() < MOST_RENAMINGS) {
+        if (all.size() < MAX_RENAMINGS) {
             renamings = all;
         } else {
             set(done.map(step -> step.settled(all)), undone.map(step -> step.settled(all)), Renamings.NONE);

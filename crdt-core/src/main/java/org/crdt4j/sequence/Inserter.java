@@ -16,7 +16,7 @@ final class Inserter {
      * subtree ends at the first element whose `under` is before its root. */
 
     /* Beyond this many steps in one join, rebuilding the order is faster. The limit keeps a million siblings from taking quadratic time. */
-    private static final int MOST_STEPS = 1_000_000;
+    private static final int MAX_STEPS = 1_000_000;
 
     /* the number of removed runs between two visible elements that are scanned one by one */
     private static final int NEAR = 64;
@@ -34,7 +34,7 @@ final class Inserter {
     }
 
     boolean isSlow() {
-        return steps > MOST_STEPS;
+        return steps > MAX_STEPS;
     }
 
     /**

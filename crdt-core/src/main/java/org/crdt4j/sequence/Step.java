@@ -12,7 +12,7 @@ final class Step {
 
     /* Typing and deleting extend a step by merging its last change with the next one, which copies both. Beyond this weight, the next
      * change begins a new part instead. */
-    private static final int MOST_MERGED = 32;
+    private static final int MAX_MERGED = 32;
 
     private final List<Change> changes = new ArrayList<>(1);
     private @Nullable Step earlierPart;
@@ -117,7 +117,7 @@ final class Step {
         if (!(before.last() instanceof Spliced one && last() instanceof Spliced next && one.isContinuedBy(next))) {
             return false;
         }
-        if (one.weight() + before.size() > MOST_MERGED) {
+        if (one.weight() + before.size() > MAX_MERGED) {
             earlierPart = before;
             return true;
         }

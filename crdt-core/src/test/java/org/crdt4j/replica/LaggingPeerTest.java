@@ -99,11 +99,11 @@ class LaggingPeerTest {
         ReplicaId maker = ReplicaId.of(7);
         var nothing = VersionVector.empty();
         RemovalLog log = new RemovalLog(nothing);
-        for (int event = 2; event <= RemovalLog.MOST + 2; event++) {
+        for (int event = 2; event <= RemovalLog.MAX_REMOVALS + 2; event++) {
             log.add(maker, event, CausalContext.of(maker, event - 1));
         }
         assertFalse(log.isCompleteFor(nothing));
-        var later = VersionVector.of(maker, RemovalLog.MOST);
+        var later = VersionVector.of(maker, RemovalLog.MAX_REMOVALS);
         assertTrue(log.isCompleteFor(later));
         assertEquals(2, log.removedAfter(later).size());
     }

@@ -116,16 +116,16 @@ class ReplicaProtocolTest {
     @Test
     void earlyEvents_areLimited() {
         List<byte[]> pushes = Talk.pushes(eu, replica -> {
-            for (int event = 0; event < EarlyEvents.MOST + 3; event++) {
+            for (int event = 0; event < EarlyEvents.MAX_EVENTS + 3; event++) {
                 replica.counter("clicks").increment();
             }
         });
         List<byte[]> early = pushes.subList(1, pushes.size());
         assertEquals(
-                EarlyEvents.MOST,
+                EarlyEvents.MAX_EVENTS,
                 early.stream().filter(push -> us.receive(push).grew()).count());
         us.receive(pushes.get(0));
-        assertEquals(EarlyEvents.MOST + 1, us.counter("clicks").value());
+        assertEquals(EarlyEvents.MAX_EVENTS + 1, us.counter("clicks").value());
         Talk.among(eu, us);
         assertAgree(eu, us);
     }
@@ -144,7 +144,7 @@ class ReplicaProtocolTest {
     void whoeverIsNotHelpedByEvents_asksForRows() {
         eu.set("tags").add("a");
         Set<Object> kinds = new HashSet<>();
-        for (int attempt = 0; attempt <= Replies.MOST_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt <= Replies.MAX_ATTEMPTS; attempt++) {
             byte[] pull = Talk.replies(us, eu.digest()).get(0);
             kinds.add(Talk.decode(Talk.replies(eu, pull).get(0)).getClass());
         }

@@ -42,7 +42,7 @@ public final class Handover implements Upkeep {
     /** The name of the internal object that holds the identities. */
     public static final String OBJECT = "\u0000identities";
 
-    private static final int MOST_NEWCOMERS = 100;
+    private static final int MAX_NEWCOMERS = 100;
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
     private static final long ONE_WAIT_NANOS = 20_000_000;
 
@@ -149,7 +149,7 @@ public final class Handover implements Upkeep {
     public boolean passOn(ReplicaId newcomer) {
         return replicaLock.changing(() -> {
             boolean given = passOnNow(newcomer);
-            if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MOST_NEWCOMERS) {
+            if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
                 newcomers.add(newcomer);
             }
             return given;

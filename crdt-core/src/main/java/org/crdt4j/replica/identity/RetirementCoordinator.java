@@ -36,7 +36,7 @@ public final class RetirementCoordinator implements Upkeep {
 
     /* A storage is new only once, so its first opening needs no random tag. The others have 34 random bits, which take five bytes in a push. */
     private static final long TAG_OF_NEW_STORAGE = 1;
-    private static final long LEAST_TAG = 1L << 34;
+    private static final long MIN_TAG = 1L << 34;
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
@@ -101,7 +101,7 @@ public final class RetirementCoordinator implements Upkeep {
     private void drawTag(long first) {
         if (!journal.keepsNothing()) {
             long mixed = identities.get().id() + first * 0x9E37_79B9_7F4A_7C15L;
-            state.openings().begin(LEAST_TAG | (mixed & (LEAST_TAG - 1)), first);
+            state.openings().begin(MIN_TAG | (mixed & (MIN_TAG - 1)), first);
         }
     }
 

@@ -27,7 +27,7 @@ public final class ChangeIndex {
      * numbers in their clocks. */
 
     /** The maximum number of deferred objects of an origin, and the number of events within which a second change counts as soon. */
-    static final int MOST_DEFERRED = 4_096;
+    static final int MAX_DEFERRED = 4_096;
 
     private static final int FEW = 32;
 
@@ -65,8 +65,8 @@ public final class ChangeIndex {
                 return;
             }
             superseded += before > 0 ? 1 : 0;
-            boolean isSoon = before > 0 && after - before <= MOST_DEFERRED;
-            if (isSoon && entry.deferredBy == null && deferred.size() < MOST_DEFERRED) {
+            boolean isSoon = before > 0 && after - before <= MAX_DEFERRED;
+            if (isSoon && entry.deferredBy == null && deferred.size() < MAX_DEFERRED) {
                 entry.deferredBy = this;
                 deferred.add(entry);
             } else {

@@ -135,7 +135,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         boolean isIncomplete = before.origins().stream()
                 .anyMatch(origin ->
                         before.get(origin) > row.clock().get(origin) && senderSaw.covers(origin, before.get(origin)));
-        if (isIncomplete || runs[0] > RemovalLog.MOST / 2) {
+        if (isIncomplete || runs[0] > RemovalLog.MAX_REMOVALS / 2) {
             removals = null;
             return;
         }

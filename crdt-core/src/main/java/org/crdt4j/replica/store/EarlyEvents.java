@@ -15,8 +15,8 @@ public final class EarlyEvents {
     /* Correctness does not depend on these events: they are neither stored nor in the version. An event that finds no room arrives again with an
      * answer. Waiting events are never evicted: an evicted event would count as new when it arrives again, and be forwarded twice. */
 
-    public static final int MOST = 4_096;
-    private static final long MOST_BYTES = 4 << 20;
+    public static final int MAX_EVENTS = 4_096;
+    private static final long MAX_BYTES = 4 << 20;
 
     private final Map<ReplicaId, NavigableMap<Long, Message.AnyPush>> waiting = new TreeMap<>();
     private int size;
@@ -25,7 +25,7 @@ public final class EarlyEvents {
     /** Adds an event; returns false if it is a duplicate or there is no room. */
     public boolean add(Message.AnyPush event) {
         long length = event.length();
-        if (size == MOST || length > MOST_BYTES - bytes) {
+        if (size == MAX_EVENTS || length > MAX_BYTES - bytes) {
             return false;
         }
         if (waiting.computeIfAbsent(event.origin(), origin -> new TreeMap<>()).putIfAbsent(event.first(), event)

@@ -16,7 +16,7 @@ public final class RemovalLog {
     /* Parallel arrays: event events[i] of makers[i] removed the dots lows[i] to highs[i] of origins[i]. Old entries are dropped; the log is
      * then useless for a peer that has not seen their events. An entry for dots that were never here is harmless. */
 
-    public static final int MOST = 1_024;
+    public static final int MAX_REMOVALS = 1_024;
     private static final int FIRST = 8;
 
     private VersionVector start;
@@ -47,8 +47,8 @@ public final class RemovalLog {
     }
 
     private void add(ReplicaId maker, long event, ReplicaId origin, long low, long high) {
-        if (size == MOST) {
-            dropOldest(MOST / 2);
+        if (size == MAX_REMOVALS) {
+            dropOldest(MAX_REMOVALS / 2);
         } else if (size == makers.length) {
             grow(2 * size);
         }

@@ -47,7 +47,7 @@ public final class Retirements {
             VersionVector witness = VersionVector.parse(parts[1]);
             ReplicaId gone = InternalSet.onlyOrigin(what);
             ReplicaId by = InternalSet.onlyOrigin(witness);
-            return what.get(gone) > SyncRules.MOST_EVENTS
+            return what.get(gone) > SyncRules.MAX_EVENTS
                     ? Optional.empty()
                     : Optional.of(new Retirement(gone, what.get(gone), by, witness.get(by)));
         }

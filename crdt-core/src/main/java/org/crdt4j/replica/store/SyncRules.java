@@ -13,7 +13,7 @@ import org.crdt4j.replica.compat.EventsAhead;
  */
 public class SyncRules {
 
-    public static final long MOST_EVENTS = 1L << 48;
+    public static final long MAX_EVENTS = 1L << 48;
 
     /** Whether a peer at this version needs a scan, because events that it lacks may have left the change index. */
     public boolean isBelowFloor(VersionVector seen, VersionVector floor) {
@@ -82,7 +82,7 @@ public class SyncRules {
 
     /** Whether an event number is implausible: a million events per second for nine years. A replica that accepted it would treat all later events as seen. */
     public boolean isImpossible(long event) {
-        return event > MOST_EVENTS;
+        return event > MAX_EVENTS;
     }
 
     /** Whether this version of the application knows a type; simulations mix versions. */

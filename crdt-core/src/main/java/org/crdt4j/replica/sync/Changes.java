@@ -96,7 +96,7 @@ final class Changes extends Answer {
         if (!request.allows(Capability.GAPS)) {
             return new Message.Advance(answer, total, asked, headerAtTheEnd());
         }
-        boolean isShort = messages.stream().mapToInt(List::size).sum() <= SentAnswers.MOST_OBJECTS;
+        boolean isShort = messages.stream().mapToInt(List::size).sum() <= SentAnswers.MAX_OBJECTS;
         Message.Advance end =
                 new Message.Advance(answer, total, asked, headerAtTheEnd(), request.beyond(), isShort && total > 0);
         if (end.isRepeatable()) {

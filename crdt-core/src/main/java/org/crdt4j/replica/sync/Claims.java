@@ -46,7 +46,7 @@ final class Claims {
     void checkPossible(ReplicaId origin, long event) {
         if (settings.rules().isImpossible(event)) {
             throw new LimitExceededException("event " + event + " of replica " + origin + " is above the limit of "
-                    + SyncRules.MOST_EVENTS + ": the sender is faulty or hostile");
+                    + SyncRules.MAX_EVENTS + ": the sender is faulty or hostile");
         }
     }
 

@@ -38,7 +38,7 @@ final class PushReceiver {
      * has already arrived in a row is skipped. */
 
     /* limits the depth of the stack */
-    private static final int MOST_COMBINED = 64;
+    private static final int MAX_COMBINED = 64;
 
     private final ReplicaState state;
     private final IdentityGuard guard;
@@ -166,7 +166,7 @@ final class PushReceiver {
                 if (entry != null
                         && entry.operations().isPresent()
                         && !names.add(entry.name())
-                        && repeated.size() < MOST_COMBINED) {
+                        && repeated.size() < MAX_COMBINED) {
                     repeated.add(entry);
                 }
             }

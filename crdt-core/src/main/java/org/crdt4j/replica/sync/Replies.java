@@ -36,9 +36,9 @@ public final class Replies {
     private static final long VERSION = Fingerprint.hashName("\u0000version");
 
     /* How often events are requested before objects are: some events may be refused, or wait for one that no replica has. */
-    public static final int MOST_ATTEMPTS = 10;
-    private static final int MOST_RUNS = 1_024;
-    private static final int MOST_SCANS = 16;
+    public static final int MAX_ATTEMPTS = 10;
+    private static final int MAX_RUNS = 1_024;
+    private static final int MAX_SCANS = 16;
 
     /* what is assumed of a peer that has sent no request; 0.1.0 refuses the pieces of a large row, and reads the rest */
     private static final Set<Capability> UNASKED = Set.of(Capability.PIECES);
@@ -56,7 +56,7 @@ public final class Replies {
     private final RowBatch.Codecs rowCodecs;
     private final RowBatch.Codecs wholeRows;
     final SentAnswers sentAnswers = new SentAnswers();
-    private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MOST_SCANS);
+    private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MAX_SCANS);
     private final Replay replay;
 
     /* the version at which events were requested, and how often */
@@ -125,7 +125,7 @@ public final class Replies {
             askedAt = version;
             asked = 0;
         }
-        boolean isForEvents = asked++ < MOST_ATTEMPTS;
+        boolean isForEvents = asked++ < MAX_ATTEMPTS;
         return encode(
                 new Message.Pull(tagged(state.received().shortVersion()), false, isForEvents ? beyond(version) : null));
     }
@@ -137,7 +137,7 @@ public final class Replies {
         CausalContext beyond = EventsAhead.of(version, state.received().snapshot(), waiting.snapshot());
         int[] runs = new int[1];
         beyond.forEachInterval((origin, first, last) -> runs[0]++);
-        return runs[0] <= MOST_RUNS ? beyond : null;
+        return runs[0] <= MAX_RUNS ? beyond : null;
     }
 
     public byte[] pullRows() {

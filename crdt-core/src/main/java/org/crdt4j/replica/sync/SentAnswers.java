@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class SentAnswers {
 
     /* a longer answer is not recorded, and has to be requested again as a whole */
-    static final int MOST_OBJECTS = 1 << 16;
+    static final int MAX_OBJECTS = 1 << 16;
 
     /**
      * One answer.
@@ -36,7 +36,7 @@ final class SentAnswers {
         latest.put(answer.end().answer(), answer);
         objects += answer.objects();
         Iterator<Sent> oldest = latest.values().iterator();
-        while (objects > MOST_OBJECTS) {
+        while (objects > MAX_OBJECTS) {
             objects -= oldest.next().objects();
             oldest.remove();
         }

@@ -190,7 +190,7 @@ class ChangeIndexTest {
         ChangeIndex index = new ChangeIndex();
         ReplicaId origin = ORIGINS.get(0);
         List<ObjectEntry<?, ?, ?>> objects = new ArrayList<>();
-        while (objects.size() < 3 * ChangeIndex.MOST_DEFERRED) {
+        while (objects.size() < 3 * ChangeIndex.MAX_DEFERRED) {
             objects.add(object("object" + objects.size()));
         }
         Set<ObjectEntry<?, ?, ?>> expected = new LinkedHashSet<>();

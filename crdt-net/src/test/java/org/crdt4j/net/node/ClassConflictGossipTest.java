@@ -65,7 +65,7 @@ final class ClassConflictGossipTest extends LiveNodes {
             start(builder(Participant.of(oslo)), seed);
             madrid.register("back").assign(new Swapped("DUB", "MAD"));
             dublin.register("after").assign(FLIGHT);
-            assertTrue(oslo.await(dublin.version(), PATIENCE));
+            assertTrue(oslo.await(dublin.version(), TIMEOUT));
             refusals.drainPermits();
             refusals.acquire(3); // the push and further digests have arrived
 
@@ -85,7 +85,7 @@ final class ClassConflictGossipTest extends LiveNodes {
         dublin.register("out").assign(FLIGHT);
         GossipNode seed = start(builder(Participant.of(dublin)));
         GossipNode other = start(builder(Participant.of(madrid)), seed);
-        assertTrue(madrid.await(dublin.version(), PATIENCE));
+        assertTrue(madrid.await(dublin.version(), TIMEOUT));
         assertEquals(
                 Optional.of(new Swapped("MAD", "DUB")), madrid.register("out").value());
         assertFalse(other.stats().rejects().containsKey(RejectReason.REFUSED_DATA));

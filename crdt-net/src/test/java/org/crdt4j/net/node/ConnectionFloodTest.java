@@ -34,7 +34,7 @@ final class ConnectionFloodTest extends LiveNodes {
         NodeLimits limits = NodeLimits.standard().withAcceptRate(100, 1);
         Events events = new Events();
         GossipNode node = start(builder(victim).limits(limits).listener(events));
-        assertTrue(start(honest, node).awaitPeers(1, PATIENCE));
+        assertTrue(start(honest, node).awaitPeers(1, TIMEOUT));
         List<RawPeer> lingering = new ArrayList<>();
         int unanswered = 0;
         try {

@@ -82,7 +82,7 @@ final class Events implements NodeListener {
     }
 
     private synchronized boolean await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + LiveNodes.PATIENCE.toNanos();
+        long deadline = System.nanoTime() + LiveNodes.TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {

@@ -137,7 +137,7 @@ final class FakeReplica implements Participant {
 
     /** Waits until the replica satisfies a condition; returns false after a generous time. */
     synchronized boolean await(Predicate<FakeReplica> condition) throws InterruptedException {
-        long deadline = System.nanoTime() + LiveNodes.PATIENCE.toNanos();
+        long deadline = System.nanoTime() + LiveNodes.TIMEOUT.toNanos();
         while (!condition.test(this)) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {

@@ -62,7 +62,7 @@ final class FaultyWorldTest extends LiveNodes {
         Stumbling random = new Stumbling();
         GossipNode nodeA = start(builder(a).random(random));
         GossipNode nodeB = start(builder(b).interval(Duration.ofHours(1)), nodeA);
-        assertTrue(nodeA.awaitPeers(1, PATIENCE) && nodeB.awaitPeers(1, PATIENCE));
+        assertTrue(nodeA.awaitPeers(1, TIMEOUT) && nodeB.awaitPeers(1, TIMEOUT));
         random.awaitStumble();
         a.addSilently("x");
         assertTrue(b.awaitWords("x"), "only a round of the first node can find it");

@@ -29,7 +29,7 @@ abstract class GossipContract extends LiveNodes {
         FakeReplica b = new FakeReplica(2);
         GossipNode nodeA = start(builder(a).interval(Duration.ofHours(1)));
         GossipNode nodeB = start(builder(b).interval(Duration.ofHours(1)), nodeA);
-        assertTrue(nodeA.awaitPeers(1, PATIENCE) && nodeB.awaitPeers(1, PATIENCE));
+        assertTrue(nodeA.awaitPeers(1, TIMEOUT) && nodeB.awaitPeers(1, TIMEOUT));
         List<String> sent = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             a.add("w" + i);
@@ -61,7 +61,7 @@ abstract class GossipContract extends LiveNodes {
         GossipNode nodeA = start(builder(a).interval(Duration.ofHours(1)).limits(seedsOnly));
         GossipNode nodeB = start(builder(b).interval(Duration.ofHours(1)).limits(seedsOnly), nodeA);
         GossipNode nodeC = start(builder(c).interval(Duration.ofHours(1)).limits(seedsOnly), nodeB);
-        assertTrue(nodeB.awaitPeers(2, PATIENCE) && nodeA.awaitPeers(1, PATIENCE) && nodeC.awaitPeers(1, PATIENCE));
+        assertTrue(nodeB.awaitPeers(2, TIMEOUT) && nodeA.awaitPeers(1, TIMEOUT) && nodeC.awaitPeers(1, TIMEOUT));
         // Only after the first comparisons are changes sent as pushes alone.
         assertTrue(a.await(replica -> !replica.received().isEmpty()));
         assertTrue(b.await(replica -> !replica.received().isEmpty()));
@@ -82,7 +82,7 @@ abstract class GossipContract extends LiveNodes {
             nodes.add(i == 0 ? start(builder) : start(builder, nodes.get(i - 1)));
         }
         for (GossipNode node : nodes) {
-            assertTrue(node.awaitPeers(4, PATIENCE));
+            assertTrue(node.awaitPeers(4, TIMEOUT));
         }
         for (int i = 2; i <= 5; i++) {
             assertTrue(events.awaitMember(i, MemberState.ALIVE, 0));
@@ -99,7 +99,7 @@ abstract class GossipContract extends LiveNodes {
     void peerWithALink_isAMember_beforeItSaysSo() throws Exception {
         GossipNode node = start(builder(new FakeReplica(1)));
         RawPeer silent = RawPeer.greeted(transport(), node.address(), 2);
-        assertTrue(node.awaitPeers(1, PATIENCE));
+        assertTrue(node.awaitPeers(1, TIMEOUT));
         assertEquals(
                 List.of(MemberState.ALIVE, MemberState.ALIVE),
                 node.members().stream().map(MemberStatus::state).toList());
@@ -111,7 +111,7 @@ abstract class GossipContract extends LiveNodes {
         Events events = new Events();
         GossipNode nodeA = start(builder(new FakeReplica(1)).listener(events));
         GossipNode nodeB = start(builder(new FakeReplica(2)), nodeA);
-        assertTrue(nodeB.awaitPeers(1, PATIENCE));
+        assertTrue(nodeB.awaitPeers(1, TIMEOUT));
         nodeB.leave();
         assertTrue(events.awaitMember(2, MemberState.LEFT, 0));
         assertTrue(events.awaitUnlinked(2, 1));
@@ -153,7 +153,7 @@ abstract class GossipContract extends LiveNodes {
         FakeReplica b = new FakeReplica(2);
         GossipNode nodeA = start(a);
         GossipNode nodeB = start(b, nodeA);
-        assertTrue(nodeB.awaitPeers(1, PATIENCE));
+        assertTrue(nodeB.awaitPeers(1, TIMEOUT));
         a.addSilently("x");
         b.addSilently("y");
         assertTrue(a.awaitWords("y") && b.awaitWords("x"));
@@ -213,7 +213,7 @@ abstract class GossipContract extends LiveNodes {
         FakeReplica b = new FakeReplica(2);
         GossipNode nodeB = start(b);
         GossipNode nodeA = start(builder(a).interval(Duration.ofHours(1)), nodeB);
-        assertTrue(nodeA.awaitPeers(1, PATIENCE));
+        assertTrue(nodeA.awaitPeers(1, TIMEOUT));
         for (int i = 0; i < 5000; i++) {
             a.add("w" + i);
         }
@@ -222,7 +222,7 @@ abstract class GossipContract extends LiveNodes {
         assertTrue(b.await(replica -> replica.words().size() == 5000));
         a.add("too late");
         assertEquals(List.of(), nodeA.peers());
-        assertFalse(nodeA.awaitPeers(1, PATIENCE), "a closed node does not wait for peers");
+        assertFalse(nodeA.awaitPeers(1, TIMEOUT), "a closed node does not wait for peers");
     }
 
     @Test
@@ -246,7 +246,7 @@ abstract class GossipContract extends LiveNodes {
             replicas.add(replica);
         }
         for (int i = 0; i < 3; i++) {
-            assertTrue(mesh.get(i).awaitPeers(2, PATIENCE));
+            assertTrue(mesh.get(i).awaitPeers(2, TIMEOUT));
             replicas.get(i).add("from-" + i);
         }
         for (FakeReplica replica : replicas) {
@@ -318,7 +318,7 @@ abstract class GossipContract extends LiveNodes {
             }
         }));
         start(b, nodeA);
-        assertTrue(nodeA.awaitPeers(1, PATIENCE));
+        assertTrue(nodeA.awaitPeers(1, TIMEOUT));
         a.add("x");
         assertTrue(b.awaitWords("x"));
     }

@@ -77,7 +77,7 @@ final class HostileDataTest extends LiveNodes {
         honest = replica(2);
         victim.set("tags").add("before");
         node = start(builder(Participant.of(victim)).listener(events));
-        assertTrue(start(builder(Participant.of(honest)), node).awaitPeers(1, PATIENCE));
+        assertTrue(start(builder(Participant.of(honest)), node).awaitPeers(1, TIMEOUT));
         hostile = RawPeer.greeted(transport(), node.address(), 66);
     }
 

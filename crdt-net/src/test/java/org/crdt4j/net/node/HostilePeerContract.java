@@ -56,7 +56,7 @@ abstract class HostilePeerContract extends LiveNodes {
         elsewhere = transport().bind(new PeerAddress("127.0.0.1", 0));
         node = start(builder(victim).limits(TIGHT).listener(events));
         address = node.address();
-        assertTrue(start(honest, node).awaitPeers(1, PATIENCE));
+        assertTrue(start(honest, node).awaitPeers(1, TIMEOUT));
     }
 
     @AfterEach

@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Timeout;
 /** Live nodes over any transport, with short intervals; after each test all nodes are closed and all their threads must have ended. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class LiveNodes {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Timeouts that no node reaches, however busy the machine is; tests of a timeout shorten that one. */
     static final NodeTimers PATIENT = new NodeTimers(
-            PATIENCE,
-            PATIENCE,
+            TIMEOUT,
+            TIMEOUT,
             Duration.ofSeconds(3),
-            PATIENCE,
-            PATIENCE,
+            TIMEOUT,
+            TIMEOUT,
             Duration.ofSeconds(30),
             Duration.ofSeconds(30),
             Duration.ofMillis(500),
@@ -72,7 +72,7 @@ abstract class LiveNodes {
         nodes.forEach(GossipNode::close);
         assertFalse(threads.isEmpty());
         for (Thread thread : threads) {
-            thread.join(PATIENCE.toMillis());
+            thread.join(TIMEOUT.toMillis());
             assertFalse(thread.isAlive(), () -> thread + " lives on");
         }
     }

@@ -71,7 +71,7 @@ final class NamedSeedsTest extends LiveNodes {
         running.add(start(first).address());
         FakeReplica second = new FakeReplica(2);
         GossipNode node = start(builder(second).seeds(SERVICE));
-        assertTrue(node.awaitPeers(1, PATIENCE));
+        assertTrue(node.awaitPeers(1, TIMEOUT));
         assertTrue(second.awaitWords("here"));
     }
 
@@ -82,7 +82,7 @@ final class NamedSeedsTest extends LiveNodes {
         running.add(first.address());
         assertTrue(events.awaitRejected(RejectReason.SELF, 1));
         running.add(start(new FakeReplica(2)).address());
-        assertTrue(first.awaitPeers(1, PATIENCE));
+        assertTrue(first.awaitPeers(1, TIMEOUT));
     }
 
     @Test

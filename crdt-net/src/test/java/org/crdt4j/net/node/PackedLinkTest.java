@@ -132,14 +132,14 @@ final class PackedLinkTest extends LiveNodes {
     void twoNodes_packTheirPushes() throws Exception {
         try (Replica other = Replica.builder("other").open()) {
             peer.close();
-            GossipNode second = start(builder(Participant.of(other)).interval(PATIENCE), node);
-            assertTrue(second.awaitCatchUp(PATIENCE));
+            GossipNode second = start(builder(Participant.of(other)).interval(TIMEOUT), node);
+            assertTrue(second.awaitCatchUp(TIMEOUT));
             other.onPush(made::add);
             long before = second.stats().bytesOut();
             for (int i = 0; i < 1000; i++) {
                 other.counter("sold").increment();
             }
-            assertTrue(replica.await(other.version(), PATIENCE));
+            assertTrue(replica.await(other.version(), TIMEOUT));
             long sent = second.stats().bytesOut() - before;
             assertTrue(sent < made.stream().mapToInt(push -> push.length).sum(), () -> sent + " bytes");
             second.close();

@@ -63,7 +63,7 @@ final class SecretGossipTest extends LiveNodes {
     void startAnHonestPair() {
         node = start(secretly(victim).listener(events));
         address = node.address();
-        assertTrue(start(secretly(honest), node).awaitPeers(1, PATIENCE));
+        assertTrue(start(secretly(honest), node).awaitPeers(1, TIMEOUT));
     }
 
     @AfterEach

@@ -29,7 +29,7 @@ final class SoakTest {
     /** How much more heap may be in use after any later hour than after the first, including that of the JVM itself. */
     private static final long GROWTH = 2 << 20;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final List<SimulatedSite> sites = new ArrayList<>();
@@ -121,7 +121,7 @@ final class SoakTest {
         cluster.heal();
         cluster.faults = Faults.none();
         sites.stream().filter(site -> !site.isUp()).forEach(site -> site.start(ports));
-        long end = cluster.now + PATIENCE.toNanos();
+        long end = cluster.now + TIMEOUT.toNanos();
         while (cluster.now < end && !ConvergenceCheck.agree(sites)) {
             cluster.run(Duration.ofSeconds(1));
         }

@@ -61,7 +61,7 @@ final class TlsGossipTest extends LiveNodes {
         node = start(builder(victim).listener(events));
         address = node.address();
         assertTrue(
-                start(builder(honest).transport(of("crdt4j:replica-2")), node).awaitPeers(1, PATIENCE));
+                start(builder(honest).transport(of("crdt4j:replica-2")), node).awaitPeers(1, TIMEOUT));
     }
 
     @AfterEach
@@ -79,7 +79,7 @@ final class TlsGossipTest extends LiveNodes {
             FakeReplica third = new FakeReplica(3);
             GossipNode other = start(builder(third).transport(of("replica-3")), node);
             assertTrue(third.awaitWords());
-            assertTrue(other.awaitPeers(1, PATIENCE));
+            assertTrue(other.awaitPeers(1, TIMEOUT));
             other.close();
             assertTrue(events.awaitUnlinked(3, life + 1));
         }

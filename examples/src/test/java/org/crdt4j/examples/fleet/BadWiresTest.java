@@ -32,7 +32,7 @@ class BadWiresTest {
 
     private static final int PROCESSES = Integer.getInteger("crdt4j.processes", 3);
     private static final FrameFaults FAULTS = new FrameFaults(17, 0.1, 0.1, 0.1);
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final int WRITES = 20;
 
     /** Counts, and keeps what it counted, so that nothing can be counted twice in silence. */
@@ -75,7 +75,7 @@ class BadWiresTest {
 
         private boolean hasSeen(VersionVector version) {
             try {
-                return replica.await(version, PATIENCE);
+                return replica.await(version, TIMEOUT);
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
