@@ -185,7 +185,6 @@ public final class Rights implements Delta<Rights> {
      * rights that these changes have used.
      *
      * @param before the earlier state
-     * @param old the replica
      * @param next its new identity, which does not occur here
      * @return a state with the same value
      */

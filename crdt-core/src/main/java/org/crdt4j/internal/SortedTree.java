@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable sorted map whose versions share most of their nodes (a persistent B+ tree). Entries can be found by key and by rank, which
  * is their index in the order of the keys. Reads and writes take O(log n). Keys and values are never null.
- *
- * @param <K> the keys
- * @param <V> the values
  */
 public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
 
@@ -28,12 +25,7 @@ public final class SortedTree<K, V> implements Iterable<Map.Entry<K, V>> {
     private final Comparator<? super K> order;
     private final Node root;
 
-    /**
-     * Receives a key in which two trees differ.
-     *
-     * @param <K> the keys
-     * @param <V> the values
-     */
+    /** Receives a key in which two trees differ. */
     @FunctionalInterface
     public interface DifferenceConsumer<K, V> {
 
