@@ -360,7 +360,7 @@ public final class DurableStorage implements Storage {
     private final class TemporarySnapshot implements SnapshotWriter {
 
         private final SnapshotFile file;
-        private boolean complete;
+        private volatile @Nullable NextGeneration completed;
 
         TemporarySnapshot(SnapshotFile file) {
             this.file = file;
@@ -374,7 +374,7 @@ public final class DurableStorage implements Storage {
 
         @Override
         public boolean isReady() {
-            return complete ? next == null : file.isReady();
+            return completed != null ? next == null : file.isReady();
         }
 
         @Override
@@ -385,18 +385,22 @@ public final class DurableStorage implements Storage {
         @Override
         public void complete() {
             unfinished = null;
-            complete = true;
-            next = new NextGeneration(disk, directory, file, generation + 1);
+            completed = new NextGeneration(disk, directory, file, generation + 1);
+            next = completed;
             if (!writing) { // the journal found at opening must not be appended to
                 settle();
             }
             diskThread.wake();
         }
 
+        /* not by `next`, which the disk thread clears before its commit has ended */
         @Override
         public void settle() {
+            NextGeneration own = completed;
             try {
-                commitNextGeneration();
+                if (own != null) {
+                    own.awaitCommit(created -> switchGeneration(own.number, created));
+                }
                 diskThread.check();
             } catch (IOException failure) {
                 throw failed(failure);
@@ -406,7 +410,7 @@ public final class DurableStorage implements Storage {
         @Override
         public void close() {
             try {
-                if (!complete) {
+                if (completed == null) {
                     unfinished = null;
                     file.close();
                 }

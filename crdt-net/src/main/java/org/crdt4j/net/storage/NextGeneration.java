@@ -27,6 +27,7 @@ final class NextGeneration {
     private final ReentrantLock committing = new ReentrantLock();
     private volatile @Nullable JournalFile journal;
     private boolean begun;
+    private volatile @Nullable IOException failure;
 
     NextGeneration(Disk disk, Directory directory, SnapshotFile snapshot, long number) {
         this.disk = disk;
@@ -70,8 +71,20 @@ final class NextGeneration {
                 begun = true; // a failure is not retried: the previous generation is intact
                 listener.committed(commitNow());
             }
+        } catch (IOException thrown) {
+            failure = thrown;
+            throw thrown;
         } finally {
             committing.unlock();
+        }
+    }
+
+    /** Like {@link #commit}, but also throws if the commit has failed in another thread. */
+    void awaitCommit(CommitListener listener) throws IOException {
+        commit(listener);
+        IOException earlier = failure;
+        if (earlier != null) {
+            throw earlier;
         }
     }
 
