@@ -138,7 +138,7 @@ class ReadTokenTest {
     }
 
     @Test
-    void versionOfAChange_includesIt() {
+    void versionOfAChange_includesIt_andNeverFalls() {
         List<VersionVector> versions = new ArrayList<>();
         eu.onChange("", change -> versions.add(change.version()));
         add("cart", "milk");
@@ -148,9 +148,9 @@ class ReadTokenTest {
         eu.receive(add("cart", "tea"));
         eu.counter("sold").increment();
         assertEquals(
-                List.of("1=1", "1=2", "1=4", "1=2,2=1"),
+                List.of("1=1", "1=2", "1=4", "1=4,2=1"),
                 versions.stream().map(VersionVector::toText).toList(),
-                "a gap on other objects does not delay those who await a change");
+                "the version never falls, although the last change is on another object");
     }
 
     @Test

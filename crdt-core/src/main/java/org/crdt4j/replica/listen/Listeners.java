@@ -42,6 +42,9 @@ public final class Listeners {
     private final List<Pending> pending = new ArrayList<>();
     private boolean local;
 
+    /* the version of the last change while there are events beyond the replica's version, otherwise empty */
+    private VersionVector announced = VersionVector.empty();
+
     /* a change that is applied, but not announced yet */
     private record Pending(ObjectEntry<?, ?, ?> entry, Object change, boolean local) {}
 
@@ -111,7 +114,17 @@ public final class Listeners {
     }
 
     private VersionVector versionOf(ObjectEntry<?, ?, ?> entry) {
-        return beyond.<ObjectEntry<?, ?, ?>>versionCovering(List.of(entry), same -> same);
+        return neverFalling(beyond.<ObjectEntry<?, ?, ?>>versionCovering(List.of(entry), same -> same));
+    }
+
+    /* an earlier change may have covered events beyond a gap that are on another object */
+    private VersionVector neverFalling(VersionVector version) {
+        if (beyond.isEmpty()) {
+            announced = VersionVector.empty();
+            return version;
+        }
+        announced = announced.join(version);
+        return announced;
     }
 
     /* the result is only valid until the next subscription changes */
@@ -243,7 +256,7 @@ public final class Listeners {
         if (pending.isEmpty()) {
             return;
         }
-        VersionVector version = beyond.versionCovering(pending, Pending::entry);
+        VersionVector version = neverFalling(beyond.versionCovering(pending, Pending::entry));
         for (Pending each : pending) {
             ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
             for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {
