@@ -53,7 +53,7 @@ final class Quantity {
 
     /** Formats a ratio, such as {@code 1.25x}. */
     static String ratio(double ratio) {
-        return digits(ratio) + "x";
+        return (ratio > 0 && ratio < 0.005 ? "below 0.01" : digits(ratio)) + "x";
     }
 
     /** Formats a whole number in groups of three digits. */
