@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts values between their form in a record and their form in a document. In a document, enums are strings, so that they need no
- * registration and a replica without a constant can pass it on. Lists and sets are converted element by element; all other values are the
- * same in both forms.
+ * registration and a replica without a constant can pass it on. Lists and sets are converted element by element, and the integers in a map
+ * are read in their declared size; all other values are the same in both forms.
  *
  * @param type the class in the record, boxed
  * @param element the form of the elements of a list or a set
+ * @param entry the forms of the keys and of the values of a map; empty for other types
  * @param constants the constants of an enum by name
  */
-record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object> constants) {
+record ValueForm(Class<?> type, @Nullable ValueForm element, List<ValueForm> entry, Map<String, Object> constants) {
 
     static ValueForm of(Type declared) {
         Class<?> type = rawClass(declared);
@@ -40,6 +42,7 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
         return new ValueForm(
                 MethodType.methodType(type).wrap().returnType(),
                 isCollection ? of(argument(declared, 0)) : null,
+                type == Map.class ? List.of(of(argument(declared, 0)), of(argument(declared, 1))) : List.of(),
                 Map.copyOf(constants));
     }
 
@@ -87,13 +90,39 @@ record ValueForm(Class<?> type, @Nullable ValueForm element, Map<String, Object>
                             + " class changes");
         }
         if (element == null) {
-            return Optional.of(stored);
+            return Optional.of(entry.isEmpty() ? stored : resized(stored));
         }
         Collection<?> parts = (Collection<?>) stored;
         Collection<Object> shown = element.shownOf(parts, where);
         boolean isWhole = !element.hasConstants()
                 || parts.stream().allMatch(part -> element.shown(part, where).isPresent());
         return isWhole ? Optional.of(shown) : Optional.empty();
+    }
+
+    /* returns a value with its integers in the declared classes; the value itself if they have these */
+    private Object resized(Object stored) {
+        Object resized = stored;
+        if (stored instanceof Number number && isInteger(type) && isInteger(stored.getClass())) {
+            resized = exact(number);
+        } else if (stored instanceof Map<?, ?> map && !entry.isEmpty()) {
+            Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();
+            map.forEach((key, value) ->
+                    entries.put(entry.get(0).resizedPart(key), entry.get(1).resizedPart(value)));
+            resized = Collections.unmodifiableMap(entries);
+        } else if (stored instanceof Collection<?> parts && element != null) {
+            List<@Nullable Object> all = new ArrayList<>();
+            for (Object part : parts) {
+                all.add(element.resizedPart(part));
+            }
+            resized = stored instanceof Set
+                    ? Collections.unmodifiableSet(new LinkedHashSet<>(all))
+                    : Collections.unmodifiableList(all);
+        }
+        return resized.equals(stored) ? stored : resized;
+    }
+
+    private @Nullable Object resizedPart(@Nullable Object part) {
+        return part == null ? null : resized(part);
     }
 
     /* like shown, but a list or a set only lacks the elements that this version cannot show */

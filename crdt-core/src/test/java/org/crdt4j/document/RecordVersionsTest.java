@@ -236,6 +236,20 @@ class RecordVersionsTest extends TwoWriters {
         assertAgreeOn(new Ints(Set.of(2)));
     }
 
+    record NarrowMap(@MergeAs(Kind.REGISTER) Map<Integer, List<Integer>> map) {}
+
+    record WideMap(@MergeAs(Kind.REGISTER) Map<Long, List<Long>> map) {}
+
+    @Test
+    void mapInARegister_isReadWithTheDeclaredIntegers() {
+        bothHave(new NarrowMap(Map.of(1, List.of(10), 2, List.of(20))));
+
+        bob.update(WideMap.class, it -> new WideMap(Map.of(2L, it.map().getOrDefault(2L, List.of()))));
+
+        assertAgreeOn(new WideMap(Map.of(2L, List.of(20L))));
+        assertAgreeOn(new NarrowMap(Map.of(2, List.of(20))));
+    }
+
     record Ticket(
             @MergeAs(Kind.MULTI_VALUE) Set<String> status,
             @OrElse("") String title) {}
