@@ -8,6 +8,7 @@ import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.RollbackActions;
+import org.crdt4j.internal.Tentative;
 
 /** The context of a child during one update: that of its map, and what to roll back if the update fails. */
 final class UpdateContext extends RollbackActions implements ReplicaContext {
@@ -16,6 +17,11 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
 
     UpdateContext(ReplicaContext ofMap) {
         root = ofMap instanceof UpdateContext outer ? outer.root : ofMap;
+    }
+
+    @Override
+    public int moves() {
+        return root instanceof Tentative outer ? outer.moves() : 0;
     }
 
     @Override

@@ -27,6 +27,9 @@ public final class History {
     private Steps undone = Steps.NONE;
     private Renamings renamings = Renamings.NONE;
 
+    /* the replica's count of moves when the steps were recorded */
+    private int moves;
+
     /** Creates a history of the latest 100 steps. */
     public History() {
         this(STEPS);
@@ -73,6 +76,10 @@ public final class History {
     /* Ties the next change of this history to the update in which it is made. */
     private void changeWith(ReplicaContext context) {
         if (context instanceof Tentative update) {
+            if (moves != update.moves()) { // the dots in the steps may now be those of a restored replica's lost edits
+                moves = update.moves();
+                clear();
+            }
             Steps oldDone = done;
             Steps oldUndone = undone;
             Renamings oldRenamings = renamings;

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
@@ -583,5 +584,50 @@ class RestoredBackupTest {
         Talk.deliver(eu, peer, eu.audit().orElseThrow());
         Talk.among(eu, peer);
         assertEquals(Set.of(true, false), peer.set("b").snapshot());
+    }
+
+    /* returns a replica whose storage lacks a change that the peer has */
+    private Replica restoredWithout(Replica peer, Consumer<Replica> lost) {
+        InMemoryStorage disk = new InMemoryStorage();
+        open(EU, disk).close();
+        InMemoryStorage backup = copy(disk);
+        try (Replica eu = open(EU, disk)) {
+            lost.accept(eu);
+            eu.deltasSince(peer.version()).forEach(peer::receive);
+        }
+        return open(EU, backup);
+    }
+
+    @Test
+    void pollingForOnePushThatDependsOnTheLostHistory_endsWithTheRepair() {
+        Replica peer = open(ReplicaId.of(2), new InMemoryStorage());
+        Replica restored = restoredWithout(peer, eu -> eu.set("set").add("lost"));
+        restored.set("set").add("new");
+        peer.set("set").remove("lost");
+
+        for (int poll = 0; poll < 20; poll++) {
+            peer.deltasSince(restored.version()).forEach(restored::receive);
+        }
+
+        assertTrue(restored.version().covers(peer.version()));
+        assertEquals(Set.of("new"), restored.set("set").snapshot());
+    }
+
+    @Test
+    void undoAfterARepair_keepsTheTextThatHasTheOldNumbers() {
+        Replica peer = open(ReplicaId.of(2), new InMemoryStorage());
+        Replica restored = restoredWithout(peer, eu -> eu.text("text").append("lost"));
+        ReplicatedText text = restored.text("text");
+        text.append("new");
+        peer.deltasSince(VersionVector.empty()).forEach(restored::receive);
+        String repaired = text.toString();
+        assertTrue(repaired.contains("lost") && repaired.contains("new"), repaired);
+
+        text.undo();
+        assertEquals(repaired, text.toString());
+
+        text.append(" later");
+        assertTrue(text.undo());
+        assertEquals(repaired, text.toString());
     }
 }

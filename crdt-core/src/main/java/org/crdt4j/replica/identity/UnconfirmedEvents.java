@@ -335,6 +335,7 @@ public final class UnconfirmedEvents {
             }
         }
         state.openings().forget(old, first);
+        state.identity().noteMove();
         state.become(next, last);
     }
 

@@ -16,6 +16,7 @@ public final class LocalIdentity {
     private long lastEvent;
     private long openings;
     private long answersMade;
+    private int moves;
     private boolean updating;
 
     /* null outside a transaction */
@@ -33,6 +34,15 @@ public final class LocalIdentity {
     void become(ReplicaId next, long lastEventOfIt) {
         id = next;
         lastEvent = lastEventOfIt;
+    }
+
+    /** Records that events were moved to a new identity. */
+    public void noteMove() {
+        moves++;
+    }
+
+    int moves() {
+        return moves;
     }
 
     public long lastEvent() {

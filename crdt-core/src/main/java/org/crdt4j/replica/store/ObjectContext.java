@@ -89,6 +89,11 @@ public class ObjectContext implements ReplicaContext, Tentative {
     }
 
     @Override
+    public int moves() {
+        return state.identity().moves();
+    }
+
+    @Override
     public long nextEvent() {
         return state.identity().nextEvents(objectClock, 1);
     }

@@ -40,9 +40,8 @@ final class Replay {
                 return List.of(); // readers wait while a push is joined, but not while a large row is
             }
         }
-        return events.size() <= 1 || (areRowsCostly(seen, events.size()) && !mayBeRefused(events.get(0)))
-                ? events
-                : List.of();
+        boolean isCheaper = events.size() == 1 || (!events.isEmpty() && areRowsCostly(seen, events.size()));
+        return isCheaper && !mayBeStuck(events.get(0)) ? events : List.of();
     }
 
     private boolean areRowsCostly(VersionVector seen, int events) {
@@ -51,9 +50,9 @@ final class Replay {
                         .anyMatch(entry -> entry.isRowCostly(DOTS_PER_EVENT * events));
     }
 
-    /* A peer may refuse a push for a value that a later one removes; only a row gets past that. It looks like many peers at the same version, so
-     * the distance between two answers with rows doubles. */
-    private boolean mayBeRefused(Message.AnyPush first) {
+    /* A peer may refuse a push for a value that a later one removes, and a restored peer waits for a stamp; only rows get past that. It looks
+     * like many peers at the same version, so the distance between two answers with rows doubles. */
+    private boolean mayBeStuck(Message.AnyPush first) {
         long attempt = attempts.merge(new Dot(first.origin(), first.first()), 1L, Long::sum);
         return attempt >= ATTEMPTS && Long.bitCount(attempt) == 1;
     }
