@@ -56,6 +56,7 @@ final class YjsTest {
         }
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the repeated task has no result, and ends with its timer
     @Test
     void server() throws Exception {
         int port = ANY_PORT;
@@ -74,7 +75,7 @@ final class YjsTest {
             Messages messages = new Messages();
             WebSocket browser = connect(server, messages);
             assertEquals(0, messages.next()[1]); // what the server has
-            browser.sendBinary(ByteBuffer.wrap(new byte[] {0, 0, 1, 0}), true);
+            browser.sendBinary(ByteBuffer.wrap(new byte[] {0, 0, 1, 0}), true).join();
             byte[] answer = messages.next();
             YDocument document = new YDocument();
             document.apply(java.util.Arrays.copyOfRange(answer, 3, answer.length));
