@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.PushedEvent;
@@ -101,7 +102,27 @@ public final class RecentEvents {
         CausalContext seen = CausalContext.of(pull.version()).join(beyond);
         CausalContext missing = received.minus(seen);
         CausalContext lost = before(seen, missing);
-        return find(lost.isEmpty() ? missing : lost);
+        if (lost.isEmpty()) {
+            return find(missing);
+        }
+        List<Message.AnyPush> complete = find(withEarlier(lost, missing));
+        return complete.isEmpty() ? find(lost) : complete;
+    }
+
+    /* Adds the missing events that arrived here before a lost one. It may build on them, as an insert does on the text around it. */
+    private CausalContext withEarlier(CausalContext lost, CausalContext missing) {
+        MutableCausalContext wanted = new MutableCausalContext(lost);
+        boolean isEarlier = false;
+        for (int index = size - 1; index >= 0; index--) {
+            PushedEvent event = events[at(index)];
+            if (event != null && missing.covers(event.origin(), event.last())) {
+                isEarlier |= lost.covers(event.origin(), event.last());
+                if (isEarlier) {
+                    wanted.addInterval(event.origin(), event.first(), event.last());
+                }
+            }
+        }
+        return wanted.snapshot();
     }
 
     /* Leaves out the events after the peer's last one of each origin: they are usually still in transit, not lost. */

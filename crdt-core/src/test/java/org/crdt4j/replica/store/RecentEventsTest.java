@@ -78,4 +78,21 @@ class RecentEventsTest {
         add(10);
         assertKept(1);
     }
+
+    @Test
+    void lostEvent_isResentWithTheEarlierOnesOfOthers_butNotWithThoseInTransit() {
+        Message.Row row = new Message.Row("text", "type", VersionVector.empty(), CausalContext.empty(), new byte[1]);
+        ReplicaId other = ReplicaId.of(2);
+        Message.AnyPush earlier = new Message.Push(other, 1, 1, 0, row);
+        events.add(earlier);
+        add(1);
+        events.add(new Message.Push(other, 2, 2, 1, row));
+        add(1);
+        CausalContext received =
+                new CausalContext.Builder().add(ORIGIN, 1, 2).add(other, 1, 2).build();
+
+        Message.Pull lacksTheFirst = new Message.Pull(VersionVector.empty(), false, CausalContext.of(ORIGIN, 2));
+
+        assertEquals(List.of(earlier, added.get(0)), events.missedBy(lacksTheFirst, received));
+    }
 }
