@@ -135,12 +135,25 @@ final class HostileDataTest extends LiveNodes {
     }
 
     private void refused(RejectReason reason, byte[] body) throws Exception {
+        rehearse(reason, body);
         long before = allocated();
         send(body);
         assertTrue(events.awaitRejected(reason, 1), () -> "stats " + node.stats());
         long taken = allocated() - before;
         assertTrue(taken <= ALLOCATION + 8L * body.length, () -> taken + " bytes for " + body.length);
         assertEquals(1, node.stats().rejects(reason), () -> "stats " + node.stats());
+    }
+
+    /* Loading classes and starting the log allocate megabytes once in a JVM. Another node pays for that, so that it is not measured. */
+    private void rehearse(RejectReason reason, byte[] body) throws Exception {
+        Events rehearsed = new Events();
+        Replica twin = replica(1);
+        twin.set("tags").add("before");
+        try (GossipNode other = start(builder(Participant.of(twin)).listener(rehearsed));
+                RawPeer peer = RawPeer.greeted(transport(), other.address(), 67)) {
+            Frame.<IOException>encode(Data.Kind.PUSH, body, peer::send);
+            assertTrue(rehearsed.awaitRejected(reason, 1), () -> "stats " + other.stats());
+        }
     }
 
     /** Returns what another replica pushes when it is updated. */
