@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.List;
+import org.crdt4j.replica.listen.ObjectImage;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Objects;
@@ -179,12 +181,24 @@ final class LiveObjects implements ObjectAccess {
         return replicaLock.changing(() -> listeners.add(lookup.entry(object, type), first, listener));
     }
 
-    /** Takes over a listener from the replica that this one replaces. It first receives the difference between the two. */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> Subscription subscribe(
-            String object, CrdtType<T, D, C> type, LiveObjects before, Consumer<ObjectChange<Object>> listener) {
-        Backlog.Differences known =
-                before.replicaLock.reading(() -> before.listeners.snapshot(before.lookup.entry(object, type)));
-        return replicaLock.changing(() -> listeners.goOn(lookup.entry(object, type), known, listener));
+    /** Adds a listener of an object or a prefix. */
+    Subscription subscribe(
+            Listeners.Interest interest, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
+        CrdtType<?, ?, ?> type = interest.type();
+        return type == null
+                ? replicaLock.changing(() -> listeners.add(interest.name(), first, Listeners.untyped(listener)))
+                : subscribe(interest.name(), type, first, listener);
+    }
+
+    /** Takes over a listener from the replica that this one replaces. It first receives the value, or the difference between the two. */
+    Subscription takeOver(
+            LiveObjects before,
+            Listeners.Interest interest,
+            @Nullable Consumer<Object> first,
+            Consumer<ObjectChange<Object>> listener) {
+        List<ObjectImage<?, ?, ?>> known =
+                first == null ? before.replicaLock.reading(() -> before.listeners.images(interest)) : List.of();
+        return replicaLock.changing(() -> listeners.goOn(interest, known, first, listener));
     }
 
     @Override
@@ -197,6 +211,15 @@ final class LiveObjects implements ObjectAccess {
 
     @Override
     public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
-        return rights.request(counter, BigInteger.valueOf(amount), timeout);
+        RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
+        while (!search.isOver()) {
+            askForRights(search);
+        }
+        return search.hasSucceeded();
+    }
+
+    /** Asks once for the rights that are missing, and waits for up to a second. */
+    void askForRights(RightsRequests.Search search) throws InterruptedException {
+        rights.round(search);
     }
 }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.Map;
+import java.util.Optional;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.rights.RightsRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +31,13 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final ObjectAccess access = new Access();
-    private final Set<Kept<?, ?, ?>> listening = ConcurrentHashMap.newKeySet();
+    private static final ThreadLocal<@Nullable Running> UPDATING = new ThreadLocal<>();
 
-    /* the name that was given to the update whose code this thread is running */
-    private final ThreadLocal<@Nullable String> updating = new ThreadLocal<>();
+ private final ObjectAccess access = new Access();
+    private final Set<Kept> listening = ConcurrentHashMap.newKeySet();
+
+    /* An update whose code a thread is running: the name that was given to it, and the update of other objects within which it runs. */
+    private record Running(RoutedObjects objects, String object, @Nullable Running outer) {}
 
     /** Creates an instance; for subclasses. */
     protected RoutedObjects() {}
@@ -62,7 +68,8 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     protected abstract void checkTogether(String object, String other);
 
     /**
-     * Moves listeners to another replica. They first receive the difference between the two.
+     * Moves listeners to another replica. They first receive the difference between the two, including the loss of changes that the
+     * replacement lacks. A listener that began with the value receives the value again instead.
      *
      * @param before the previous replica; it may be closed
      * @param after its replacement
@@ -95,21 +102,54 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         });
     }
 
+    /**
+     * Listens to the objects with a prefix, like {@link Replica#onChange(String, Consumer, Consumer)}. They must all be at one replica.
+     *
+     * @param prefix the prefix of the names, which is passed to {@link #with} and {@link #keepOpen} in place of a name
+     * @param first receives the current values by name; null if they are not wanted
+     * @param listener receives the changes
+     */
+    @SuppressWarnings("unchecked") // the first value of a prefix is such a map
+    protected final Subscription listenToPrefix(
+            String prefix,
+            @Nullable Consumer<? super Map<String, Object>> first,
+            Consumer<? super ObjectChange<?>> listener) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(listener, "listener");
+        return listen(
+                new Listeners.Interest(prefix, null),
+                first == null ? null : values -> first.accept((Map<String, Object>) values),
+                listener::accept);
+    }
+
+    private Subscription listen(
+            Listeners.Interest interest, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
+        Subscription open = keepOpen(interest.name());
+        Kept kept;
+        try {
+            kept = use(interest.name(), replica -> new Kept(interest, first, listener, open, replica));
+        } catch (RuntimeException | Error failure) {
+            open.close();
+            throw failure;
+        }
+        listening.add(kept);
+        kept.settle();
+        return kept;
+    }
+
     private void run(String object, Consumer<? super Transaction> changes, Transaction tx) {
-        updating.set(object);
+        Running outer = UPDATING.get(); UPDATING.set(new Running(this, object, outer));
         try {
             changes.accept(tx);
         } finally {
-            updating.remove();
+            UPDATING.set(outer);
         }
     }
 
     /* Within an update, a change at another replica would not be undone with it, and two such updates could deadlock. */
     private <R> R use(String object, Function<? super Replica, ? extends R> use) {
-        String updated = updating.get();
-        if (updated != null) {
-            checkTogether(updated, object);
-        }
+        for (Running update = UPDATING.get(); update != null; update = update.outer) {
+ if (update.objects == this) { checkTogether(update.object, object); } }
         return with(object, use);
     }
 
@@ -125,16 +165,14 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return result.get(0);
     }
 
-    private static LiveObjects of(Replica replica, CrdtType<?, ?, ?> type) {
-        replica.objects.know(type);
+    private static LiveObjects of(Replica replica, @Nullable CrdtType<?, ?, ?> type) {
+        if (type != null) { replica.objects.know(type); }
         return replica.objects;
     }
 
     /** A listener that follows its object from replica to replica. */
-    private final class Kept<T extends Crdt<D, C>, D extends Delta<D>, C> implements Subscription {
-
-        private final String object;
-        private final CrdtType<T, D, C> type;
+    private final class Kept implements Subscription {
+        private final Listeners.Interest interest;
         private final @Nullable Consumer<Object> first;
         private final Consumer<ObjectChange<Object>> listener;
         private final Subscription open;
@@ -143,19 +181,17 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         private boolean over;
 
         Kept(
-                String object,
-                CrdtType<T, D, C> type,
+                Listeners.Interest interest,
                 @Nullable Consumer<Object> first,
                 Consumer<ObjectChange<Object>> listener,
                 Subscription open,
                 Replica replica) {
-            this.object = object;
-            this.type = type;
+            this.interest = interest;
             this.first = first;
             this.listener = listener;
             this.open = open;
             this.replica = replica;
-            this.present = of(replica, type).subscribe(object, type, first, listener);
+            this.present = of(replica, interest.type()).subscribe(interest, first, listener);
         }
 
         synchronized void move(Replica before, Replica after) {
@@ -165,14 +201,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             before.listenerCalls().awaitListeners(TIMEOUT); // the previous replica first delivers its queued changes
             present.close();
             replica = after;
-            present = first != null
-                    ? of(after, type).subscribe(object, type, first, listener)
-                    : of(after, type).subscribe(object, type, before.objects, listener);
-        }
+            present = of(after, interest.type()).takeOver(before.objects, interest, first, listener);
+}
 
-        /* handles a replica that was replaced while this subscription started */
+/* handles a replica that was replaced while this subscription started */
         void settle() {
-            with(object, current -> {
+            with(interest.name(), current -> {
                 move(replica, current);
                 return true;
             });
@@ -242,17 +276,27 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                 CrdtType<T, D, C> type,
                 @Nullable Consumer<Object> first,
                 Consumer<ObjectChange<Object>> listener) {
-            Subscription open = keepOpen(object);
-            Kept<T, D, C> kept;
-            try {
-                kept = use(object, replica -> new Kept<>(object, type, first, listener, open, replica));
-            } catch (RuntimeException | Error failure) {
-                open.close();
-                throw failure;
+            return listen(new Listeners.Interest(object, type), first, listener);
+        }
+
+        /* each round uses the replica that has the counter then */
+        @Override
+        public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
+            RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
+            while (!search.isOver()) {
+                Optional<InterruptedException> interruption = use(counter, replica -> {
+                    try {
+                        replica.objects.askForRights(search);
+                        return Optional.empty();
+                    } catch (InterruptedException interrupted) {
+                        return Optional.of(interrupted);
+                    }
+                });
+                if (interruption.isPresent()) {
+                    throw interruption.get();
+                }
             }
-            listening.add(kept);
-            kept.settle();
-            return kept;
+            return search.hasSucceeded();
         }
 
         @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import org.crdt4j.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,8 +63,9 @@ public record TreeChange<N, V>(
         return isEmpty ? null : change;
     }
 
-    /* returns the change between two values, both in preorder; null if there is none */
-    static <N, V> @Nullable TreeChange<N, V> between(List<TreeNode<N, V>> before, List<TreeNode<N, V>> after) {
+    /** Returns the change between two values, both in preorder; null if there is none. */
+    @InternalApi
+    public static <N, V> @Nullable TreeChange<N, V> between(List<TreeNode<N, V>> before, List<TreeNode<N, V>> after) {
         Map<N, Integer> places = new HashMap<>();
         for (TreeNode<N, V> node : before) {
             places.put(node.id(), places.size());

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.time.Duration;
+import java.math.BigInteger;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -124,4 +128,69 @@ final class RoutedObjectsTest {
         objects.update("a1", tx -> tx.counter("a1").increment());
         assertEquals(1, elsewhere.value());
     }
+
+
+    @Test
+    void requestRights_getsThemFromAnotherReplica() throws InterruptedException {
+        Replica giver = Replica.builder("giver").open();
+        giver.boundedCounter("a1").increment(5);
+        Replica taker = objects.with("a1", replica -> replica);
+        Talk.exchange(giver, taker);
+        giver.onPush(taker::receive);
+        taker.onPush(giver::receive);
+
+        assertTrue(objects.boundedCounter("a1").requestRights(3, Duration.ofMinutes(2)));
+        objects.boundedCounter("a1").decrement(3);
+        assertEquals(2, giver.boundedCounter("a1").value());
+        assertFalse(objects.boundedCounter("a1").requestRights(3, Duration.ofMinutes(2)));
+        assertThrows(
+                IllegalStateException.class,
+                () -> objects.update("a1", tx -> assertDoesNotInterrupt(objects.boundedCounter("a1"))));
+    }
+
+    private static void assertDoesNotInterrupt(ReplicatedBoundedCounter counter) {
+        try {
+            counter.requestRights(1, Duration.ofMinutes(2));
+        } catch (InterruptedException interruption) {
+            throw new AssertionError(interruption);
+        }
+    }
+
+    @Test
+    void requestRights_goesOnAtTheNextReplica() throws InterruptedException {
+        Replica giver = Replica.builder("giver").open();
+        giver.boundedCounter("a1").increment(5);
+        Replica next = Replica.builder("next").open();
+        Replica first = objects.with("a1", replica -> replica);
+        Talk.exchange(giver, first);
+        Talk.exchange(giver, next);
+        giver.onPush(next::receive);
+        next.onPush(giver::receive);
+        first.onPush(lost -> {
+            objects.replicas.put('a', next);
+            first.close();
+        });
+
+        assertTrue(objects.boundedCounter("a1").requestRights(3, Duration.ofMinutes(2)));
+        assertEquals(BigInteger.valueOf(3), next.boundedCounter("a1").ownRights());
+    }
+
+    @Test
+    void giverThatIsLoadedAfterTheRequest_answersWithItsNextDigest() throws InterruptedException {
+        Replica ended = Replica.builder("ended").open();
+        ended.boundedCounter("a1").increment(5);
+        Replica taker = objects.with("a1", replica -> replica);
+        Talk.exchange(ended, taker);
+        Replica loaded = Replica.builder("loaded").open();
+        loaded.onPush(taker::receive);
+        taker.onPush(request -> {
+            taker.deltasSince(loaded.version()).forEach(loaded::receive);
+            loaded.succession().resume(ended.id(), 1);
+            loaded.digest();
+        });
+
+        assertTrue(objects.boundedCounter("a1").requestRights(3, Duration.ofMinutes(2)));
+        assertEquals(1, taker.stats().localEvents(), "one request");
+    }
+
 }

@@ -43,7 +43,7 @@ public final class Backlog {
     }
 
     /** Takes a snapshot of an object under the lock; the returned supplier computes the changes without it. */
-    public interface Differences {
+    private interface Differences {
         Supplier<List<?>> until(ObjectEntry<?, ?, ?> now);
     }
 
@@ -105,7 +105,7 @@ public final class Backlog {
     }
 
     /** Takes a snapshot of an object, to compare with its later state. */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Differences differences(ObjectEntry<T, D, C> entry) {
         if (entry.crdt() instanceof ExpiringMap<?, ?> map) {
             /* only the live object knows which entries have expired */
             Map<?, ?> before = map.value();
@@ -114,8 +114,7 @@ public final class Backlog {
                 return () -> difference(before, after);
             };
         }
-        /* a separate context: the replica has already seen the events that the copy is to receive */
-        ReplicaContext surroundings = ReplicaContext.of(identity.id(), settings.clock(), () -> 0L);
+        ReplicaContext surroundings = separateContext();
         surroundings.context().addAll(entry.clock().snapshot());
         T before = entry.copy(surroundings).crdt();
         return now -> {
@@ -129,7 +128,17 @@ public final class Backlog {
         };
     }
 
-    private static List<?> difference(Map<?, ?> before, Map<?, ?> after) {
+    /** Returns the state of an object, for a listener that moves to another replica. */
+    ObjectImage<?, ?, ?> imageOf(ObjectEntry<?, ?, ?> entry) {
+        return new ObjectImage<>(entry, this::separateContext);
+    }
+
+    /* the replica has already seen the events that a copy is to receive */
+    private ReplicaContext separateContext() {
+        return ReplicaContext.of(identity.id(), settings.clock(), () -> 0L);
+    }
+
+    static List<?> difference(Map<?, ?> before, Map<?, ?> after) {
         Set<Object> keys = new HashSet<>(before.keySet());
         keys.addAll(after.keySet());
         RegisterChange.Collector<Object, Object> changes = new RegisterChange.Collector<>();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import java.util.stream.Stream;
+import org.crdt4j.crdt.CrdtType;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -44,6 +46,14 @@ public final class Listeners {
 
     /* the version of the last change while there are events beyond the replica's version, otherwise empty */
     private VersionVector announced = VersionVector.empty();
+
+    /**
+     * What a listener listens to.
+     *
+     * @param name the name of an object, or a prefix
+     * @param type the type of the object; null for a prefix
+     */
+    public record Interest(String name, @Nullable CrdtType<?, ?, ?> type) {}
 
     /* a change that is applied, but not announced yet */
     private record Pending(ObjectEntry<?, ?, ?> entry, Object change, boolean local) {}
@@ -150,9 +160,13 @@ public final class Listeners {
         local = areLocal;
     }
 
-    /** Takes a snapshot of an object, for a listener that {@linkplain #goOn continues} at another replica. */
-    public Backlog.Differences snapshot(ObjectEntry<?, ?, ?> entry) {
-        return backlog.differences(entry);
+    /** Returns the states of the readable objects of an interest, for a listener that {@linkplain #goOn continues} at another replica. */
+    public List<ObjectImage<?, ?, ?>> images(Interest interest) {
+        CrdtType<?, ?, ?> type = interest.type();
+        Stream<ObjectEntry<?, ?, ?>> entries = type == null
+                ? objects.startingWith(interest.name())
+                : objects.find(interest.name()).filter(entry -> entry.type().name().equals(type.name())).stream();
+        return entries.filter(ObjectEntry::isReadable).<ObjectImage<?, ?, ?>>map(backlog::imageOf).toList();
     }
 
     public Subscription add(
@@ -175,14 +189,35 @@ public final class Listeners {
         return () -> remove(entry.name(), recipient);
     }
 
-    /** Subscribes a listener that first receives the difference from the state that it knows. */
+    /**
+     * Takes over a listener from another replica.
+     *
+     * @param known the objects as the listener knows them
+     * @param first receives the current value; if it is null, the listener receives the differences instead
+     */
     public Subscription goOn(
-            ObjectEntry<?, ?, ?> entry, Backlog.Differences known, Consumer<ObjectChange<Object>> listener) {
-        Supplier<List<?>> changes = known.until(entry);
-        VersionVector version = versionOf(entry);
-        Consumer<Object> first = value -> changes.get()
-                .forEach(change -> listener.accept(new ObjectChange<>(entry.name(), change, false, version)));
-        return add(entry, first, listener);
+            Interest interest,
+            List<ObjectImage<?, ?, ?>> known,
+            @Nullable Consumer<Object> first,
+            Consumer<ObjectChange<Object>> listener) {
+        Consumer<Object> start = first;
+        if (start == null) {
+            List<ObjectImage<?, ?, ?>> present = images(interest);
+            VersionVector version = neverFalling(beyond.token().upTo());
+            start = value -> ObjectImage.forEachChange(known, present, (name, change) ->
+                    new Recipient<>(listener, calls.failures).call(new ObjectChange<>(name, change, false, version)).run());
+        }
+        CrdtType<?, ?, ?> type = interest.type();
+        if (type == null) {
+            return add(interest.name(), start, untyped(listener));
+        }
+        /* the object may be unreadable here, or of another type; the listener then waits for one that it can read */
+        return add(
+                objects.find(interest.name())
+                        .filter(entry -> entry.isReadable() && entry.type().name().equals(type.name()))
+                        .orElseGet(() -> objects.prepare(interest.name(), type)),
+                start,
+                listener);
     }
 
     public Subscription add(
@@ -203,6 +238,12 @@ public final class Listeners {
         prefixed.add(prefix, added);
         objects.startingWith(prefix).forEach(this::observe);
         return () -> removePrefixed(prefix, added);
+    }
+
+    /** Returns a listener of one object as a listener of a prefix. */
+    @SuppressWarnings("unchecked") // a change is immutable
+    public static Consumer<ObjectChange<?>> untyped(Consumer<ObjectChange<Object>> listener) {
+        return change -> listener.accept((ObjectChange<Object>) change);
     }
 
     private void removePrefixed(String prefix, Recipient<ObjectChange<?>> gone) {

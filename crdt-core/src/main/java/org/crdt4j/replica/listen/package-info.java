@@ -9,6 +9,7 @@
  *       {@code Recipient} in {@code flush}.
  *   <li>All listeners share one {@code ListenerQueue}; each of the {@code Sinks} has a {@code SinkQueue}. Both are a
  *       {@code CallbackQueue}, and differ in which thread makes the calls.
+ *   <li>A listener that moves to another replica first hears how the {@code ObjectImage}s of the two differ.
  *   <li>{@code Callbacks} has all queues and the executors. The replica's lock asks it which queues have new calls, and delivers them
  *       after its release.
  * </ul>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.rights;
 
+import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -53,7 +54,8 @@ public final class RightsRequests implements Upkeep {
     private final InternalSet<Request> open;
     private final List<Waiter> waiting = new ArrayList<>();
 
-    /* the clock of the set when all requests were last answered */
+    /* the identity that last answered all requests, and the clock of the set then */
+ private @Nullable ReplicaId readAs;
     private VersionVector readAt = VersionVector.empty();
 
     public RightsRequests(
@@ -94,26 +96,63 @@ public final class RightsRequests implements Upkeep {
         }
     }
 
-    /** Requests rights until this replica has the given amount; returns whether it has. Must be called without the lock. */
-    public boolean request(String counter, BigInteger amount, Duration timeout) throws InterruptedException {
-        long left = TimeUnit.NANOSECONDS.convert(timeout);
-        long round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / MIN_ROUNDS));
-        Set<ReplicaId> silent = new HashSet<>();
-        while (true) {
-            long patience = Math.min(round, left);
-            Optional<Waiter> asked = replicaLock.changing(() -> ask(counter, amount, patience, silent));
-            if (asked.isEmpty()) {
-                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
-            }
+    /** A request of the application, which takes rounds until it has the rights or its time is up. Used by one thread. */
+    public static final class Search {
+        private final String counter;
+        private final BigInteger amount;
+        private final long round;
+        private final Set<ReplicaId> silent = new HashSet<>();
+        private long left;
+        private boolean isOver;
+        private boolean hasSucceeded;
+
+        public Search(String counter, long amount, Duration timeout) {
+            this.counter = counter;
+            this.amount = BigInteger.valueOf(amount);
+            left = TimeUnit.NANOSECONDS.convert(timeout);
+            round = Math.max(1, Math.min(LONGEST_ROUND_NANOS, left / MIN_ROUNDS));
+        }
+
+        public boolean isOver() {
+            return isOver;
+        }
+
+        public boolean hasSucceeded() {
+            return hasSucceeded;
+        }
+    }
+
+    /**
+     * Requests the missing rights once, and waits for the answers. Must be called without the lock. If the replica is closed meanwhile, the
+     * search can continue at the one that takes its place.
+     */
+    public void round(Search search) throws InterruptedException {
+        long patience = Math.min(search.round, search.left);
+        Waiter waiter = replicaLock
+                .changing(() -> ask(search.counter, search.amount, patience, search.silent))
+                .orElse(null);
+        if (waiter != null) {
             boolean enough;
             try {
-                enough = asked.get().enough.await(patience, TimeUnit.NANOSECONDS);
+                enough = waiter.enough.await(patience, TimeUnit.NANOSECONDS);
             } finally {
-                replicaLock.changing(() -> withdraw(asked.get(), silent));
+                withdrawIfOpen(waiter, search.silent);
             }
-            left -= patience;
-            if (enough || left <= 0) {
-                return replicaLock.reading(() -> own(counter).compareTo(amount) >= 0);
+            search.left -= patience;
+            if (!replicaLock.isOpen() || (!enough && search.left > 0)) {
+                return;
+            }
+        }
+        search.isOver = true;
+        search.hasSucceeded = replicaLock.reading(() -> own(search.counter).compareTo(search.amount) >= 0);
+    }
+
+    private void withdrawIfOpen(Waiter waiter, Set<ReplicaId> silent) {
+        try {
+            replicaLock.changing(() -> withdraw(waiter, silent));
+        } catch (IllegalStateException failure) {
+            if (replicaLock.isOpen()) {
+                throw failure;
             }
         }
     }
@@ -167,16 +206,27 @@ public final class RightsRequests implements Upkeep {
     /** Answers the requests that a message has brought, and wakes the threads that now have enough rights. */
     @Override
     public void afterMessage() {
-        if (!open.clock().equals(readAt)) {
-            open.elements().stream()
-                    .filter(request -> request.giver.equals(identity.id()))
-                    .forEach(this::answer);
-            readAt = open.clock();
-        }
-        for (Waiter waiter : waiting) {
+        answerAll();
+for (Waiter waiter : waiting) {
             if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
                 waiter.enough.countDown();
             }
+        }
+    }
+
+    /** Answers the requests that arrived before this replica took its identity. */
+    @Override
+    public void beforeDigest() {
+        answerAll();
+    }
+
+    private void answerAll() {
+        if (!open.clock().equals(readAt) || (readAs != null && !readAs.equals(identity.id()))) {
+            open.elements().stream()
+                    .filter(request -> request.giver.equals(identity.id()))
+                    .forEach(this::answer);
+            readAs = identity.id();
+            readAt = open.clock();
         }
     }
 

@@ -3,7 +3,7 @@
  * Moves the rights of bounded counters to the replica that needs them. The counter itself, and its transfers, are in
  * {@code org.crdt4j.counter}.
  *
- * <p>{@code RightsRequests.request} asks the richest replicas and waits, for {@code ReplicatedBoundedCounter.requestRights}. As upkeep
+ * <p>{@code RightsRequests.round} asks the richest replicas and waits, for {@code ReplicatedBoundedCounter.requestRights}. As upkeep
  * after each message, the same class answers the requests of others and wakes the waiting threads.
  *
  * <p>Invariants:
