@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.util.List;
-import org.crdt4j.replica.listen.ObjectImage;
-import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
-import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;

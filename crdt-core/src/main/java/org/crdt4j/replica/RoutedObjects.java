@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.util.Map;
-import java.util.Optional;
-import org.crdt4j.replica.listen.Listeners;
-import org.crdt4j.replica.rights.RightsRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -17,6 +15,8 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
 import org.crdt4j.replica.write.Mutator;
@@ -33,11 +33,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
     private static final ThreadLocal<@Nullable Running> UPDATING = new ThreadLocal<>();
 
- private final ObjectAccess access = new Access();
+    private final ObjectAccess access = new Access();
     private final Set<Kept> listening = ConcurrentHashMap.newKeySet();
 
     /* An update whose code a thread is running: the name that was given to it, and the update of other objects within which it runs. */
-    private record Running(RoutedObjects objects, String object, @Nullable Running outer) {}
+    private record Running(
+            RoutedObjects objects, String object, @Nullable Running outer) {}
 
     /** Creates an instance; for subclasses. */
     protected RoutedObjects() {}
@@ -138,7 +139,8 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     }
 
     private void run(String object, Consumer<? super Transaction> changes, Transaction tx) {
-        Running outer = UPDATING.get(); UPDATING.set(new Running(this, object, outer));
+        Running outer = UPDATING.get();
+        UPDATING.set(new Running(this, object, outer));
         try {
             changes.accept(tx);
         } finally {
@@ -149,7 +151,10 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     /* Within an update, a change at another replica would not be undone with it, and two such updates could deadlock. */
     private <R> R use(String object, Function<? super Replica, ? extends R> use) {
         for (Running update = UPDATING.get(); update != null; update = update.outer) {
- if (update.objects == this) { checkTogether(update.object, object); } }
+            if (update.objects == this) {
+                checkTogether(update.object, object);
+            }
+        }
         return with(object, use);
     }
 
@@ -166,7 +171,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     }
 
     private static LiveObjects of(Replica replica, @Nullable CrdtType<?, ?, ?> type) {
-        if (type != null) { replica.objects.know(type); }
+        if (type != null) {
+            replica.objects.know(type);
+        }
         return replica.objects;
     }
 
@@ -202,9 +209,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             present.close();
             replica = after;
             present = of(after, interest.type()).takeOver(before.objects, interest, first, listener);
-}
+        }
 
-/* handles a replica that was replaced while this subscription started */
+        /* handles a replica that was replaced while this subscription started */
         void settle() {
             with(interest.name(), current -> {
                 move(replica, current);

@@ -73,8 +73,13 @@ final class ReplacedReplicaTest {
     }
 
     /* "kept" is stored, "lost" is not, and the successor writes "next" */
-    private static <H extends Handle<?, ?>> List<Object> heard(Function<ReplicaObjects, H> handle, BiConsumer<H, String> write) {
-        return heard(handle, one -> write.accept(one, "kept"), one -> write.accept(one, "lost"), one -> write.accept(one, "next"));
+    private static <H extends Handle<?, ?>> List<Object> heard(
+            Function<ReplicaObjects, H> handle, BiConsumer<H, String> write) {
+        return heard(
+                handle,
+                one -> write.accept(one, "kept"),
+                one -> write.accept(one, "lost"),
+                one -> write.accept(one, "next"));
     }
 
     private static <H extends Handle<?, ?>> List<Object> heard(
@@ -99,7 +104,9 @@ final class ReplacedReplicaTest {
 
     private static RegisterChange<String> value(String before, String after) {
         return new RegisterChange<>(
-                Optional.of(before).filter(text -> !text.isEmpty()), Optional.of(after).filter(text -> !text.isEmpty()), List.of());
+                Optional.of(before).filter(text -> !text.isEmpty()),
+                Optional.of(after).filter(text -> !text.isEmpty()),
+                List.of());
     }
 
     @Test
@@ -111,7 +118,9 @@ final class ReplacedReplicaTest {
         assertEquals(List.of(SWAPPED), heard(objects -> objects.<String>growOnlySet("o"), ReplicatedGrowOnlySet::add));
         assertEquals(
                 List.of(SWAPPED),
-                heard(objects -> objects.operations("o", OpAddWinsSet.<String>type()), (set, word) -> set.update(live -> live.add(word))));
+                heard(
+                        objects -> objects.operations("o", OpAddWinsSet.<String>type()),
+                        (set, word) -> set.update(live -> live.add(word))));
     }
 
     @Test
@@ -119,7 +128,9 @@ final class ReplacedReplicaTest {
         assertEquals(
                 List.of(new SetChange<>(Set.of("x"), Set.of())),
                 heard(objects -> objects.<String>set("o"), set -> set.add("x"), ReplicatedSet::delete, set -> {}));
-        assertEquals(List.of(), heard(objects -> objects.<String>set("o"), set -> {}, set -> set.add("x"), set -> set.add("x")));
+        assertEquals(
+                List.of(),
+                heard(objects -> objects.<String>set("o"), set -> {}, set -> set.add("x"), set -> set.add("x")));
     }
 
     @Test
@@ -129,7 +140,9 @@ final class ReplacedReplicaTest {
                 objects -> objects.pnCounter("o"),
                 objects -> objects.growOnlyCounter("o"),
                 objects -> objects.boundedCounter("o"))) {
-            assertEquals(List.of(count(6, 3)), heard(counter, one -> one.increment(1), one -> one.increment(5), one -> one.increment(2)));
+            assertEquals(
+                    List.of(count(6, 3)),
+                    heard(counter, one -> one.increment(1), one -> one.increment(5), one -> one.increment(2)));
             assertEquals(List.of(count(5, 0)), heard(counter, one -> {}, one -> one.increment(5), one -> {}));
         }
         assertEquals(
@@ -143,7 +156,9 @@ final class ReplacedReplicaTest {
 
     @Test
     void registersAndFlags() {
-        assertEquals(List.of(value("lost", "next")), heard(objects -> objects.<String>register("o"), ReplicatedRegister::assign));
+        assertEquals(
+                List.of(value("lost", "next")),
+                heard(objects -> objects.<String>register("o"), ReplicatedRegister::assign));
         assertEquals(
                 List.of(new ValueChange<>(Set.of("lost"), Set.of("next"))),
                 heard(objects -> objects.<String>multiValueRegister("o"), ReplicatedMultiValueRegister::assign));
@@ -155,10 +170,13 @@ final class ReplacedReplicaTest {
     @Test
     void maps() {
         var swapped = new MapChange<>(Map.of("next", value("", "v")), Map.of(), Map.of("lost", value("v", "")));
-        assertEquals(List.of(swapped), heard(objects -> objects.<String, String>map("o"), (map, key) -> map.put(key, "v")));
+        assertEquals(
+                List.of(swapped), heard(objects -> objects.<String, String>map("o"), (map, key) -> map.put(key, "v")));
         assertEquals(
                 List.of(swapped),
-                heard(objects -> objects.<String, String>expiringMap("o"), (map, key) -> map.put(key, "v", Duration.ofDays(1))));
+                heard(
+                        objects -> objects.<String, String>expiringMap("o"),
+                        (map, key) -> map.put(key, "v", Duration.ofDays(1))));
         assertEquals(
                 List.of(new MapChange<>(Map.of(), Map.of("k", SWAPPED), Map.of())),
                 heard(objects -> objects.<String, String>multiMap("o"), (map, word) -> map.put("k", word)));
@@ -171,16 +189,29 @@ final class ReplacedReplicaTest {
     void nested() {
         assertEquals(
                 List.of(new MapChange<>(Map.of(), Map.of("k", Optional.of(SWAPPED)), Map.of())),
-                heard(objects -> objects.mapOf("o", AddWinsSet.<String>type()), (map, word) -> map.update("k", set -> set.add(word))));
+                heard(
+                        objects -> objects.mapOf("o", AddWinsSet.<String>type()),
+                        (map, word) -> map.update("k", set -> set.add(word))));
         assertEquals(
                 List.of(new MapChange<>(Map.of(), Map.of(Path.of(Kind.SET, "a", "b"), Optional.of(SWAPPED)), Map.of())),
-                heard(objects -> objects.document("o"), (document, word) -> document.update(live -> live.at("a", "b").add(word))));
+                heard(
+                        objects -> objects.document("o"),
+                        (document, word) ->
+                                document.update(live -> live.at("a", "b").add(word))));
         assertEquals(
                 List.of(new MapChange<>(
                         Map.of(),
                         Map.of(),
-                        Map.of(Path.of(Kind.DOCUMENT, "a"), Optional.empty(), Path.of(Kind.COUNTER, "a", "n"), Optional.of(count(1, 0))))),
-                heard(objects -> objects.document("o"), one -> {}, one -> one.update(live -> live.at("a", "n").increment(1)), one -> {}));
+                        Map.of(
+                                Path.of(Kind.DOCUMENT, "a"),
+                                Optional.empty(),
+                                Path.of(Kind.COUNTER, "a", "n"),
+                                Optional.of(count(1, 0))))),
+                heard(
+                        objects -> objects.document("o"),
+                        one -> {},
+                        one -> one.update(live -> live.at("a", "n").increment(1)),
+                        one -> {}));
     }
 
     @Test
@@ -189,13 +220,20 @@ final class ReplacedReplicaTest {
         assertEquals(List.of(replaced), heard(objects -> objects.text("o"), (text, word) -> text.insert(0, word)));
         assertEquals(
                 List.of(replaced),
-                heard(objects -> objects.operations("o", OpText.type()), (text, word) -> text.update(live -> live.insert(0, word))));
+                heard(
+                        objects -> objects.operations("o", OpText.type()),
+                        (text, word) -> text.update(live -> live.insert(0, word))));
         assertEquals(
                 List.of(new TextChange(List.of(new TextChange.Splice(0, 2, "😁")))),
-                heard(objects -> objects.text("o"), text -> {}, text -> text.insert(0, "😀"), text -> text.insert(0, "😁")));
+                heard(
+                        objects -> objects.text("o"),
+                        text -> {},
+                        text -> text.insert(0, "😀"),
+                        text -> text.insert(0, "😁")));
         var second = new ListChange<>(List.of(new ListChange.Splice<>(1, 1, List.of("next"))));
         assertEquals(List.of(second), heard(objects -> objects.<String>list("o"), (list, word) -> list.add(word)));
-        assertEquals(List.of(second), heard(objects -> objects.<String>movableList("o"), (list, word) -> list.add(word)));
+        assertEquals(
+                List.of(second), heard(objects -> objects.<String>movableList("o"), (list, word) -> list.add(word)));
     }
 
     @Test
@@ -203,7 +241,9 @@ final class ReplacedReplicaTest {
         assertEquals(
                 List.of(new RichTextChange(
                         new TextChange(List.of()),
-                        List.of(new RichTextChange.Marked(0, 1, Map.of()), new RichTextChange.Marked(2, 3, Map.of("bold", true))))),
+                        List.of(
+                                new RichTextChange.Marked(0, 1, Map.of()),
+                                new RichTextChange.Marked(2, 3, Map.of("bold", true))))),
                 heard(
                         objects -> objects.richText("o"),
                         text -> text.insert(0, "abcd"),
@@ -226,12 +266,16 @@ final class ReplacedReplicaTest {
         assertEquals(List.of("next"), tree.added().stream().map(TreeNode::id).toList());
         assertEquals(List.of("lost"), tree.removed().stream().map(TreeNode::id).toList());
 
-        var book = (Reservations.Change)
-                heard(objects -> objects.reservations("o"), one -> one.restock(9), one -> one.reserve(2), one -> one.reserve(3))
-                        .get(0);
+        var book = (Reservations.Change) heard(
+                        objects -> objects.reservations("o"),
+                        one -> one.restock(9),
+                        one -> one.reserve(2),
+                        one -> one.reserve(3))
+                .get(0);
         assertEquals(count(7, 6), new ValueChange<>(book.before(), book.after()));
         assertEquals(List.of(3L), book.made().stream().map(Reservation::units).toList());
-        assertEquals(List.of(2L), book.removed().stream().map(Reservation::units).toList());
+        assertEquals(
+                List.of(2L), book.removed().stream().map(Reservation::units).toList());
     }
 
     @Test

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.time.Duration;
-import java.math.BigInteger;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -129,7 +129,6 @@ final class RoutedObjectsTest {
         assertEquals(1, elsewhere.value());
     }
 
-
     @Test
     void requestRights_getsThemFromAnotherReplica() throws InterruptedException {
         Replica giver = Replica.builder("giver").open();
@@ -192,5 +191,4 @@ final class RoutedObjectsTest {
         assertTrue(objects.boundedCounter("a1").requestRights(3, Duration.ofMinutes(2)));
         assertEquals(1, taker.stats().localEvents(), "one request");
     }
-
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.util.stream.Stream;
-import org.crdt4j.crdt.CrdtType;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -13,9 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.EventsBeyond;
@@ -165,8 +164,13 @@ public final class Listeners {
         CrdtType<?, ?, ?> type = interest.type();
         Stream<ObjectEntry<?, ?, ?>> entries = type == null
                 ? objects.startingWith(interest.name())
-                : objects.find(interest.name()).filter(entry -> entry.type().name().equals(type.name())).stream();
-        return entries.filter(ObjectEntry::isReadable).<ObjectImage<?, ?, ?>>map(backlog::imageOf).toList();
+                : objects
+                        .find(interest.name())
+                        .filter(entry -> entry.type().name().equals(type.name()))
+                        .stream();
+        return entries.filter(ObjectEntry::isReadable)
+                .<ObjectImage<?, ?, ?>>map(backlog::imageOf)
+                .toList();
     }
 
     public Subscription add(
@@ -204,8 +208,12 @@ public final class Listeners {
         if (start == null) {
             List<ObjectImage<?, ?, ?>> present = images(interest);
             VersionVector version = neverFalling(beyond.token().upTo());
-            start = value -> ObjectImage.forEachChange(known, present, (name, change) ->
-                    new Recipient<>(listener, calls.failures).call(new ObjectChange<>(name, change, false, version)).run());
+            start = value -> ObjectImage.forEachChange(
+                    known,
+                    present,
+                    (name, change) -> new Recipient<>(listener, calls.failures)
+                            .call(new ObjectChange<>(name, change, false, version))
+                            .run());
         }
         CrdtType<?, ?, ?> type = interest.type();
         if (type == null) {
@@ -214,7 +222,8 @@ public final class Listeners {
         /* the object may be unreadable here, or of another type; the listener then waits for one that it can read */
         return add(
                 objects.find(interest.name())
-                        .filter(entry -> entry.isReadable() && entry.type().name().equals(type.name()))
+                        .filter(entry ->
+                                entry.isReadable() && entry.type().name().equals(type.name()))
                         .orElseGet(() -> objects.prepare(interest.name(), type)),
                 start,
                 listener);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.util.Comparator;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
     private static final Comparator<ObjectImage<?, ?, ?>> BY_OBJECT =
- Comparator.<ObjectImage<?, ?, ?>, String>comparing(image -> image.name).thenComparing(image -> image.type.name());
+            Comparator.<ObjectImage<?, ?, ?>, String>comparing(image -> image.name)
+                    .thenComparing(image -> image.type.name());
 
- private final String name;
+    private final String name;
     private final CrdtType<T, D, C> type;
     private final Supplier<ReplicaContext> contexts;
     private final VersionVector clock;
@@ -69,14 +70,15 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
             List<ObjectImage<?, ?, ?>> before, List<ObjectImage<?, ?, ?>> after, BiConsumer<String, Object> action) {
         Map<ObjectImage<?, ?, ?>, ObjectImage<?, ?, ?>> next = new TreeMap<>(BY_OBJECT);
         before.forEach(image -> next.put(image, image.empty()));
-        after.forEach(image -> next.put(next.containsKey(image) ? image : image.empty(), image)); // keeps an existing key
+        after.forEach(
+                image -> next.put(next.containsKey(image) ? image : image.empty(), image)); // keeps an existing key
         next.forEach((was, is) -> was.changesUntil(is).forEach(change -> action.accept(was.name, change)));
     }
 
     /* the image at a replica that lacks the object */
- private
-    ObjectImage<T, D, C> empty() {
-        return new ObjectImage<>(name, type, contexts, VersionVector.empty(), type.bottom(), unexpired == null ? null : Map.of());
+    private ObjectImage<T, D, C> empty() {
+        return new ObjectImage<>(
+                name, type, contexts, VersionVector.empty(), type.bottom(), unexpired == null ? null : Map.of());
     }
 
     /** Returns the changes that lead to another image of the same type; usually there is at most one. */
@@ -124,7 +126,8 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
         T empty = type.create(contexts.get());
         empty.observe(changes::add);
         if (empty instanceof OperationObject<?, ?, ?, ?> operations) {
-            ((OpCrdt) operations.object()).join(((OperationObject) live()).object().state());
+            ((OpCrdt) operations.object())
+                    .join(((OperationObject) live()).object().state());
         } else {
             empty.join(state);
         }
@@ -145,7 +148,8 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
         if (live instanceof CausalCrdt<?, ?> causal) {
             causal.observe(changes::add);
             var unused = causal.removeAll();
-        } else if (live instanceof OperationObject<?, ?, ?, ?> operations && operations.object().isDeletable()) {
+        } else if (live instanceof OperationObject<?, ?, ?, ?> operations
+                && operations.object().isDeletable()) {
             operations.object().reportDeletion(changes::add);
         } else {
             live.observe(changes::add);

@@ -49,7 +49,8 @@ final class Reports {
                 start++;
             }
             int end = 0;
-            while (end < most - start && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
+            while (end < most - start
+                    && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
                 end++;
             }
             return new Middle(start, before.size() - start - end, after.size() - start - end);
@@ -63,7 +64,9 @@ final class Reports {
     private Reports() {}
 
     /** Returns the report that leads from the first value to the second, null if they are equal. */
-    @SuppressWarnings("unchecked") // both reports have the class that is tested, and what is in them is only compared and passed on
+    @SuppressWarnings(
+            "unchecked") // both reports have the class that is tested, and what is in them is only compared and passed
+                         // on
     static @Nullable Object between(@Nullable Object before, @Nullable Object after) {
         if (Objects.equals(before, after)) {
             return null;
@@ -72,7 +75,8 @@ final class Reports {
         } else if (after != null && after.getClass() != before.getClass()) {
             throw new Unknown();
         } else if (before instanceof ValueChange<?> was) {
-            return ValueChange.<Object>between(was.after(), after instanceof ValueChange<?> is ? is.after() : was.before());
+            return ValueChange.<Object>between(
+                    was.after(), after instanceof ValueChange<?> is ? is.after() : was.before());
         } else if (before instanceof RegisterChange<?> was) {
             Optional<?> now = after instanceof RegisterChange<?> is ? is.after() : Optional.empty();
             return RegisterChange.between((Optional<Object>) was.after(), (Optional<Object>) now, List.of());
@@ -87,7 +91,9 @@ final class Reports {
         } else if (before instanceof ListChange<?> was) {
             return ofLists(listOf(was), after instanceof ListChange<?> is ? listOf(is) : List.of());
         } else if (before instanceof LogChange<?>) {
-            return ofLogs(((LogChange<Object>) before).inserted(), after == null ? List.of() : ((LogChange<Object>) after).inserted());
+            return ofLogs(
+                    ((LogChange<Object>) before).inserted(),
+                    after == null ? List.of() : ((LogChange<Object>) after).inserted());
         } else if (before instanceof TreeChange<?, ?>) {
             return TreeChange.between(
                     ((TreeChange<Object, Object>) before).added(),
@@ -135,7 +141,8 @@ final class Reports {
 
     /* compares code points, so that no surrogate pair is divided */
     private static @Nullable TextChange ofTexts(String before, String after) {
-        Middle middle = Middle.of(before.codePoints().boxed().toList(), after.codePoints().boxed().toList());
+        Middle middle = Middle.of(
+                before.codePoints().boxed().toList(), after.codePoints().boxed().toList());
         if (middle.isEmpty()) {
             return null;
         }
@@ -151,7 +158,8 @@ final class Reports {
     }
 
     private static @Nullable Object ofRichTexts(RichTextChange before, RichTextChange after) {
-        TextChange text = Objects.requireNonNullElse(ofTexts(textOf(before.text()), textOf(after.text())), new TextChange(List.of()));
+        TextChange text = Objects.requireNonNullElse(
+                ofTexts(textOf(before.text()), textOf(after.text())), new TextChange(List.of()));
         List<Map<String, Object>> known = marksOf(before);
         for (TextChange.Splice splice : text.splices()) {
             known.subList(splice.index(), splice.index() + splice.removed()).clear();
@@ -176,7 +184,8 @@ final class Reports {
 
     /* returns the marks of each character */
     private static List<Map<String, Object>> marksOf(RichTextChange report) {
-        List<Map<String, Object>> marks = new ArrayList<>(Collections.nCopies(textOf(report.text()).length(), Map.of()));
+        List<Map<String, Object>> marks =
+                new ArrayList<>(Collections.nCopies(textOf(report.text()).length(), Map.of()));
         report.marked().forEach(part -> Collections.fill(marks.subList(part.start(), part.end()), part.marks()));
         return marks;
     }
@@ -190,10 +199,13 @@ final class Reports {
     private static @Nullable Object ofLists(List<Object> before, List<Object> after) {
         Middle middle = Middle.of(before, after);
         List<Object> inserted = after.subList(middle.start, middle.start + middle.inserted);
-        return middle.isEmpty() ? null : new ListChange<>(List.of(new ListChange.Splice<>(middle.start, middle.removed, inserted)));
+        return middle.isEmpty()
+                ? null
+                : new ListChange<>(List.of(new ListChange.Splice<>(middle.start, middle.removed, inserted)));
     }
 
-    private static @Nullable Object ofLogs(List<LogChange.Placed<Object>> before, List<LogChange.Placed<Object>> after) {
+    private static @Nullable Object ofLogs(
+            List<LogChange.Placed<Object>> before, List<LogChange.Placed<Object>> after) {
         Middle middle = Middle.of(
                 before.stream().map(LogChange.Placed::entry).toList(),
                 after.stream().map(LogChange.Placed::entry).toList());
@@ -204,7 +216,8 @@ final class Reports {
                         after.subList(middle.start, middle.start + middle.inserted));
     }
 
-    private static @Nullable Object ofReservations(Reservations.Change before, BigInteger available, List<Reservation> after) {
+    private static @Nullable Object ofReservations(
+            Reservations.Change before, BigInteger available, List<Reservation> after) {
         Map<Dot, Reservation> old = new HashMap<>();
         before.made().forEach(each -> old.put(each.id(), each));
         List<Reservation> made = new ArrayList<>();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.rights;
 
-import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,6 +29,7 @@ import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
 import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
 
 /** Requests rights of bounded counters from other replicas, and transfers rights on request. */
 public final class RightsRequests implements Upkeep {
@@ -55,7 +55,7 @@ public final class RightsRequests implements Upkeep {
     private final List<Waiter> waiting = new ArrayList<>();
 
     /* the identity that last answered all requests, and the clock of the set then */
- private @Nullable ReplicaId readAs;
+    private @Nullable ReplicaId readAs;
     private VersionVector readAt = VersionVector.empty();
 
     public RightsRequests(
@@ -207,7 +207,7 @@ public final class RightsRequests implements Upkeep {
     @Override
     public void afterMessage() {
         answerAll();
-for (Waiter waiter : waiting) {
+        for (Waiter waiter : waiting) {
             if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
                 waiter.enough.countDown();
             }
