@@ -29,6 +29,8 @@
   <modules>
     <module>crdt-core</module>
     <module>crdt-net</module>
+    <module>crdt-spaces</module>
+    <module>integrations/crdt-jdbc</module>
     <module>integrations/crdt-kafka</module>
     <module>integrations/crdt-yjs</module>
     <module>integrations/crdt4j-spring-boot-starter</module>
@@ -82,6 +84,9 @@
 
     <hash4j.version>0.31.0</hash4j.version>
     <kafka.version>4.4.0</kafka.version>
+    <postgresql.version>42.7.13</postgresql.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
+    <hikari.version>7.0.2</hikari.version>
     <kryo.version>5.6.2</kryo.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jackson.version>2.22.4</jackson.version>
@@ -156,6 +161,31 @@
         <groupId>org.crdt4j</groupId>
         <artifactId>crdt-net</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-spaces</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikari.version}</version>
       </dependency>
       <dependency>
         <groupId>org.crdt4j</groupId>

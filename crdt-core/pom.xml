@@ -81,6 +81,8 @@
           <testExcludes>
             <!-- Needs a JSON library, and is no law. -->
             <testExclude>org/crdt4j/testkit/conformance/**</testExclude>
+            <!-- Needs crdt-spaces. -->
+            <testExclude>org/crdt4j/testkit/store/**</testExclude>
           </testExcludes>
         </configuration>
       </plugin>

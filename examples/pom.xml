@@ -38,6 +38,26 @@
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-spaces</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
       <artifactId>crdt-inspector</artifactId>
     </dependency>
     <dependency>

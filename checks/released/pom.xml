@@ -38,6 +38,16 @@
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-spaces</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
       <artifactId>crdt-inspector</artifactId>
       <scope>test</scope>
     </dependency>

@@ -22,6 +22,12 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-core</artifactId>
     </dependency>
+    <!-- Only for org.crdt4j.testkit.store. -->
+    <dependency>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-spaces</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Only org.crdt4j.testkit.conformance reads JSON; the laws need nothing but the core. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

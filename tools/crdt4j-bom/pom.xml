@@ -28,6 +28,16 @@
       </dependency>
       <dependency>
         <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-spaces</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
         <artifactId>crdt-inspector</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.store;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store in the heap, for tests. Several {@code Spaces} may share one, as processes share a database, and closing it keeps its content.
+ * Listeners are called on the thread that writes.
+ */
+public final class MemoryStore implements Store {
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final NavigableMap<String, MemoryLog> logs = new TreeMap<>(MemoryLog.BY_CODE_POINT);
+    private final Map<Long, MemoryLease> pool = new LinkedHashMap<>();
+    private final NavigableMap<Long, Changed> feed = new TreeMap<>();
+    private final Map<String, Long> feedPositions = new HashMap<>();
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private long feedEnd;
+
+    /** Creates an empty store. */
+    public MemoryStore() {
+        this(InstantSource.system(), new SplittableRandom());
+    }
+
+    /** Creates an empty store that takes times from the clock, and identities and tags from the generator. */
+    public MemoryStore(InstantSource clock, RandomGenerator random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    @Override
+    public synchronized Lease lease(Duration duration) {
+        long identity = pool.values().stream()
+                .filter(MemoryLease::isFree)
+                .map(MemoryLease::identity)
+                .findFirst()
+                .orElseGet(() -> random.nextLong() | 1);
+        return take(identity, duration);
+    }
+
+    @Override
+    public synchronized Optional<Lease> lease(long identity, Duration duration) {
+        return Optional.ofNullable(pool.get(identity))
+                .filter(MemoryLease::isFree)
+                .map(free -> take(identity, duration));
+    }
+
+    private Lease take(long identity, Duration duration) {
+        MemoryLease lease = new MemoryLease(identity, duration.toMillis());
+        pool.put(identity, lease);
+        return lease;
+    }
+
+    @Override
+    public synchronized Set<Long> identities() {
+        return Set.copyOf(pool.keySet());
+    }
+
+    @Override
+    public synchronized Log read(String space, long after) {
+        return log(space).read(after);
+    }
+
+    @Override
+    public synchronized Map<String, Head> heads(Collection<String> spaces) {
+        Map<String, Head> heads = new HashMap<>();
+        spaces.forEach(space -> heads.put(space, log(space).head()));
+        return heads;
+    }
+
+    @Override
+    public synchronized List<String> list(String prefix, String after, int limit) {
+        return following(logs, prefix, after).entrySet().stream()
+                .takeWhile(each -> each.getKey().startsWith(prefix))
+                .filter(each -> each.getValue().head().position() > 0)
+                .limit(limit)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public synchronized List<Changed> feed(long after, int limit) {
+        return feed.tailMap(after, false).values().stream().limit(limit).toList();
+    }
+
+    @Override
+    public synchronized boolean snapshot(String space, Head head, byte[] data) {
+        return log(space).snapshot(head, data);
+    }
+
+    @Override
+    public Head delete(String space) {
+        Head head;
+        synchronized (this) {
+            head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
+            logs.put(space, new MemoryLog(head));
+            report(space, head);
+        }
+        listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
+        return head;
+    }
+
+    @Override
+    public synchronized byte @Nullable [] mark(String space, String name) {
+        return log(space).marks.get(Store.checkName(name));
+    }
+
+    @Override
+    public synchronized boolean mark(
+            String space,
+            int generation,
+            String name,
+            byte @Nullable [] expected,
+            Map<String, byte @Nullable []> writes) {
+        writes.keySet().forEach(Store::checkName);
+        MemoryLog log = log(space);
+        if (!Arrays.equals(mark(space, name), expected) || log.head().generation() != generation) {
+            return false;
+        }
+        logs.put(space, log);
+        for (Map.Entry<String, byte @Nullable []> write : writes.entrySet()) {
+            byte[] value = write.getValue();
+            if (value == null) {
+                log.marks.remove(write.getKey());
+            } else {
+                log.marks.put(write.getKey(), value);
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public synchronized List<Mark> marks(String space, String prefix, String after, int limit) {
+        return following(log(space).marks, prefix, after).entrySet().stream()
+                .takeWhile(each -> each.getKey().startsWith(prefix))
+                .limit(limit)
+                .map(each -> new Mark(space, each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    @Override
+    public synchronized List<Mark> marksNamed(String name, String afterSpace, int limit) {
+        Store.checkName(name);
+        return following(logs, "", afterSpace).entrySet().stream()
+                .<Mark>mapMulti((each, found) -> {
+                    byte[] value = each.getValue().marks.get(name);
+                    if (value != null) {
+                        found.accept(new Mark(each.getKey(), name, value));
+                    }
+                })
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public void signal(String space, byte[] data) {
+        Store.checkName(space);
+        if (data.length > MAX_SIGNAL_BYTES) {
+            throw new IllegalArgumentException("a signal has at most " + MAX_SIGNAL_BYTES + " bytes");
+        }
+        listeners.forEach(listener -> listener.signalled(space, data));
+    }
+
+    @Override
+    public Subscription listen(Listener listener) {
+        listeners.add(listener);
+        listener.listening();
+        return () -> listeners.remove(listener);
+    }
+
+    /** Does nothing, so that others can go on using the store. */
+    @Override
+    public void close() {}
+
+    private MemoryLog log(String space) {
+        MemoryLog log = logs.get(Store.checkName(space));
+        return log == null ? new MemoryLog(Head.NONE) : log;
+    }
+
+    private void report(String space, Head head) {
+        Long earlier = feedPositions.put(space, ++feedEnd);
+        if (earlier != null) {
+            feed.remove(earlier);
+        }
+        feed.put(feedEnd, new Changed(feedEnd, space, head));
+    }
+
+    private static <V> NavigableMap<String, V> following(NavigableMap<String, V> all, String prefix, String after) {
+        for (String bound : List.of(prefix, after)) {
+            if (!bound.isEmpty()) {
+                Store.checkName(bound);
+            }
+        }
+        return MemoryLog.BY_CODE_POINT.compare(prefix, after) > 0
+                ? all.tailMap(prefix, true)
+                : all.tailMap(after, false);
+    }
+
+    private final class MemoryLease implements Lease {
+        private final long identity;
+        private final long millis;
+        private long expires;
+        private boolean released;
+
+        MemoryLease(long identity, long millis) {
+            this.identity = identity;
+            this.millis = millis;
+            expires = clock.millis() + millis;
+        }
+
+        boolean isFree() {
+            return released || expires < clock.millis();
+        }
+
+        @Override
+        public long identity() {
+            return identity;
+        }
+
+        @Override
+        public Map<String, Head> append(List<Append> batch) throws FencedException {
+            if (batch.stream().map(Append::space).distinct().count() < batch.size()) {
+                throw new IllegalArgumentException("a batch has a space twice");
+            }
+            Map<String, Head> heads = commit(batch);
+            for (Append append : batch) {
+                Head head = heads.get(append.space());
+                if (head != null && !append.changes().isEmpty()) {
+                    listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
+                }
+            }
+            return heads;
+        }
+
+        private Map<String, Head> commit(List<Append> batch) throws FencedException {
+            synchronized (MemoryStore.this) {
+                if (released || pool.get(identity) != this) {
+                    throw new FencedException(false);
+                }
+                long now = clock.millis();
+                long tag = random.nextLong();
+                expires = now + millis;
+                Map<String, Head> heads = new HashMap<>();
+                for (Append append : batch) {
+                    MemoryLog log = log(append.space());
+                    if (log.head().generation() == append.generation()) {
+                        logs.put(append.space(), log);
+                        log.append(append, tag, now);
+                        heads.put(append.space(), log.head());
+                        if (!append.changes().isEmpty()) {
+                            report(append.space(), log.head());
+                        }
+                    }
+                }
+                return heads;
+            }
+        }
+
+        @Override
+        public void release() {
+            synchronized (MemoryStore.this) {
+                released = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a log of changes, a snapshot and marks for each space. It knows nothing of the types: data is bytes.
+ *
+ * <p>Every method is thread-safe and atomic, and what it wrote is durable when it returns. Every method may throw {@link StoreException};
+ * a write may then have happened or not. Names follow {@link #checkName}, and are ordered by code point. Arrays are not copied: nobody may
+ * change one that was given to a store or came from it.
+ *
+ * <p>Applications only choose a store. {@code StoreLaws} in the test kit checks one of your own.
+ */
+public interface Store extends AutoCloseable {
+
+    /** The most characters in the name of a space, an author or a mark. */
+    int MAX_NAME_LENGTH = 200;
+
+    /** The most bytes in a signal. */
+    int MAX_SIGNAL_BYTES = 64 << 10;
+
+    /**
+     * Returns a name that every store can keep.
+     *
+     * @throws IllegalArgumentException unless it has 1 to 200 characters, no control character and no half of a surrogate pair
+     */
+    static String checkName(String name) {
+        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+            throw new IllegalArgumentException(
+                    "a name has 1 to " + MAX_NAME_LENGTH + " characters, but this has " + name.length());
+        }
+        for (int index = 0; index < name.length(); ) {
+            int each = name.codePointAt(index);
+            if (Character.isISOControl(each) || Character.getType(each) == Character.SURROGATE) {
+                throw new IllegalArgumentException(
+                        String.format("a name is printable text, but this has U+%04X at index %s", each, index));
+            }
+            index += Character.charCount(each);
+        }
+        return name;
+    }
+
+    /**
+     * Takes an identity from the pool: one that was released or has expired, or else a new, random one. Take the lease before reading a
+     * space: only then does the read have all events of the identity.
+     *
+     * <p>After a restore the pool starts anew, since others may know events that the store has lost.
+     */
+    Lease lease(Duration duration);
+
+    /** Takes one identity of the pool if it is free, for example to pass on its rights of a bounded counter. */
+    Optional<Lease> lease(long identity, Duration duration);
+
+    /** Returns all identities of the pool, leased or not. */
+    Set<Long> identities();
+
+    /**
+     * Returns what leads from a position to the head: the snapshot if it is beyond that position, and the changes that follow.
+     * {@code read(space, 0)} loads a space.
+     */
+    Log read(String space, long after);
+
+    /** Returns the head of each of these spaces; {@link Head#NONE} for one that was never written. */
+    Map<String, Head> heads(Collection<String> spaces);
+
+    /** Returns the spaces with changes whose names start with the prefix and follow {@code after}, in order. Both may be empty. */
+    List<String> list(String prefix, String after, int limit);
+
+    /**
+     * Returns the spaces that were changed or deleted after a position of the feed, in the order of their new positions. Start at 0, and go
+     * on from the last position returned; an empty list means that there is no more for now.
+     *
+     * <p>No commit is missed. Several commits to a space may be reported as one. After a restore all spaces are reported again.
+     */
+    List<Changed> feed(long after, int limit);
+
+    /**
+     * Saves the state of a space in place of its snapshot, and deletes the changes up to it.
+     *
+     * @param head of the read from which the snapshot was made; the state has exactly the changes up to it
+     * @return false, with nothing changed, unless that is still the head or a change of the log: the space may have a newer snapshot, or
+     *     have been deleted or restored
+     */
+    boolean snapshot(String space, Head head, byte[] data);
+
+    /** Deletes the changes, snapshot and marks of a space, and returns its new head: position 0 of the next generation. */
+    Head delete(String space);
+
+    /**
+     * Returns the value of a mark, or null. A mark is named data beside a space: a part of its history, the cursor of a client, the user of an
+     * identity.
+     */
+    byte @Nullable [] mark(String space, String name);
+
+    /**
+     * Writes marks if one mark has the expected value. Null stands for no mark, so writing it deletes one.
+     *
+     * @param name the mark that is compared, which need not be among those written
+     * @return false, with nothing changed, if the mark has another value or the space another generation
+     */
+    boolean mark(
+            String space,
+            int generation,
+            String name,
+            byte @Nullable [] expected,
+            Map<String, byte @Nullable []> writes);
+
+    /** Returns the marks of a space whose names start with the prefix and follow {@code after}, in the order of their names. */
+    List<Mark> marks(String space, String prefix, String after, int limit);
+
+    /** Returns the marks with one name in the spaces that follow {@code afterSpace}, in the order of the spaces. */
+    List<Mark> marksNamed(String name, String afterSpace, int limit);
+
+    /**
+     * Sends bytes to the listeners of all processes, including this one. They are never stored, and may get lost.
+     *
+     * @throws IllegalArgumentException if there are more than {@link #MAX_SIGNAL_BYTES}
+     */
+    void signal(String space, byte[] data);
+
+    /** Tells a listener of commits and signals until the subscription or the store is closed. It does not wait for the database. */
+    Subscription listen(Listener listener);
+
+    /** Frees the threads and connections of this object. Leases that were not released expire. */
+    @Override
+    void close();
+
+    /** The right to make events under one identity. Expiry alone does not end it; a takeover or a restore does. */
+    interface Lease {
+        /** Returns the identity, which is not 0. */
+        long identity();
+
+        /**
+         * Renews the lease and appends, in one commit that a successor sees whole or never. An empty batch only renews. After a
+         * {@link StoreException} the batch may be repeated, and is then perhaps in the log twice.
+         *
+         * @param batch at most one element for each space
+         * @return the new heads; a space that has another generation is left out, and unchanged
+         * @throws FencedException if the lease has ended; this call wrote nothing
+         */
+        Map<String, Head> append(List<Append> batch) throws FencedException;
+
+        /** Ends the lease and gives the identity back. Does nothing if the lease has ended. */
+        void release();
+    }
+
+    /** Hears what happens in a store. Calls come on any thread, and must return quickly. Any of them may get lost, so poll as well. */
+    interface Listener {
+        /**
+         * A space may have changed.
+         *
+         * @param tag the tag of the commit
+         * @param writer the identity of the lease that appended, or 0 for a deletion
+         */
+        void changed(String space, long tag, long writer);
+
+        /** A signal was sent. */
+        default void signalled(String space, byte[] data) {}
+
+        /** The store has begun to listen, at first or after an interruption. What happened before is not reported. */
+        default void listening() {}
+    }
+
+    /** The registration of a listener. */
+    interface Subscription extends AutoCloseable {
+        /** Removes the listener. */
+        @Override
+        void close();
+    }
+
+    /**
+     * The end of a log.
+     *
+     * @param generation how often the space was deleted
+     * @param position the number of changes that were appended in this generation
+     * @param tag random for each commit, so it tells a restored log from the old one at the same position
+     */
+    record Head(int generation, long position, long tag) {
+        /** The head of a space that was never written. */
+        public static final Head NONE = new Head(0, 0, 0);
+    }
+
+    /**
+     * A change to a space.
+     *
+     * @param author a name, or empty
+     */
+    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    record Change(String author, byte[] data) {
+        /** Checks the author. */
+        public Change {
+            if (!author.isEmpty()) {
+                checkName(author);
+            }
+        }
+    }
+
+    /**
+     * A change in a log.
+     *
+     * @param position 1 for the first change of a generation, and so on without gaps
+     * @param time of the commit, in milliseconds by the clock of the store; it never decreases within a log
+     */
+    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    record Entry(long position, Instant time, String author, byte[] data) {}
+
+    /** The state of a space with exactly the changes up to a position. */
+    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    record Snapshot(long position, byte[] data) {}
+
+    /**
+     * One consistent read.
+     *
+     * @param snapshot null if there is none, or the reader is beyond it
+     * @param entries in order, up to the head
+     */
+    record Log(Head head, @Nullable Snapshot snapshot, List<Entry> entries) {}
+
+    /**
+     * What a commit adds to one space. Without changes, the head stays as it is.
+     *
+     * @param marks values by name, which are set whatever they were before
+     */
+    record Append(String space, int generation, List<Change> changes, Map<String, byte[]> marks) {
+        /** Checks the names. */
+        public Append {
+            checkName(space);
+            changes = List.copyOf(changes);
+            marks = Map.copyOf(marks);
+            marks.keySet().forEach(Store::checkName);
+        }
+
+        /** Adds changes and no marks. */
+        public Append(String space, int generation, List<Change> changes) {
+            this(space, generation, changes, Map.of());
+        }
+    }
+
+    /** Named data beside a space. */
+    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    record Mark(String space, String name, byte[] value) {}
+
+    /**
+     * A space in the feed.
+     *
+     * @param position in the feed, not in the log
+     * @param head at position 0 if the space was deleted
+     */
+    record Changed(long position, String space, Head head) {}
+}
