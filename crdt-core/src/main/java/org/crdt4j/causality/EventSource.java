@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
+
 /** Creates the dots and times of the events of one replica. */
 public interface EventSource {
 
@@ -25,4 +27,10 @@ public interface EventSource {
      * @return a packed timestamp greater than it and than all earlier ones
      */
     long nextTime(long seen);
+
+    /** Like {@link #nextTime}, for a removal. A replica returns a time that cannot be mistaken for one of the application. */
+    @InternalApi
+    default long nextTimeOfRemoval(long seen) {
+        return nextTime(seen);
+    }
 }

@@ -202,7 +202,7 @@ public final class TimedWrites {
         if (place >= 0 && (column == null || !column.isOne(place))) {
             return null;
         }
-        return write(table, place, key, hash, source.nextTime(time(column, place)), value, source);
+        return write(table, place, key, hash, nextTime(source, time(column, place), value), value, source);
     }
 
     /**
@@ -247,7 +247,7 @@ public final class TimedWrites {
                 || (given != null && Long.compareUnsigned(given.packed(), previous) <= 0)) {
             return null;
         }
-        long time = given == null ? source.nextTime(previous) : given.packed();
+        long time = given == null ? nextTime(source, previous, value) : given.packed();
         ReplicaId replica = source.replica();
         long event = source.nextEvent();
         OneDotMap.check(key, replica, event);
@@ -272,6 +272,10 @@ public final class TimedWrites {
             throw new IllegalArgumentException("only the owner of a map writes to it");
         }
         return table;
+    }
+
+    private static long nextTime(EventSource source, long seen, @Nullable Object value) {
+        return value == null ? source.nextTimeOfRemoval(seen) : source.nextTime(seen);
     }
 
     private static long time(@Nullable TimedColumn<?> column, int place) {

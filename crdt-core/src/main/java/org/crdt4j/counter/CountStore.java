@@ -20,6 +20,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.internal.BinarySearch;
 import org.jspecify.annotations.Nullable;
@@ -431,26 +432,42 @@ public final class CountStore implements DotStore<CountStore> {
 
     @Override
     public CountStore removal() {
-        return withoutZeros(origin -> true).removed();
+        return withoutZeros(entry -> true).removed();
     }
 
     /**
      * Returns this store without entries that count 0.
      *
-     * @param test selects the replicas whose entries may be dropped
-     * @return the remaining store; this object if nothing was dropped and it has no owner
+     * @param test selects those that may be dropped
+     * @return the remaining store; this object if nothing was dropped
      */
-    CountStore withoutZeros(Predicate<ReplicaId> test) {
-        return keeping(stream()
-                .filter(entry -> !(entry.isZero() && test.test(entry.origin)))
-                .toList());
+    CountStore withoutZeros(Predicate<Entry> test) {
+        for (int index = 0; index < size(); index++) {
+            if (get(index, EVENT) == get(index, RESET_EVENT)) {
+                List<Entry> kept = stream()
+                        .filter(entry -> !(entry.isZero() && test.test(entry)))
+                        .toList();
+                return kept.size() == size() ? this : of(kept);
+            }
+        }
+        return this;
     }
 
-    /* A reset has a dot, but the mark does not contain it. So a reset is only known to be stable if all events seen here are. */
-    static Predicate<ReplicaId> droppable(ReplicaContext surroundings, VersionVector stable) {
-        boolean allStable =
-                CausalContext.of(stable).covers(surroundings.context().snapshot());
-        return origin -> allStable || origin.equals(surroundings.replica());
+    /* A reset has a dot, but the mark does not contain it. So a reset is only known to be stable if all events are that the object had with it.
+     * A replica that has not seen it would continue from its old total, so the entry of one that is left out stays. Nothing else does
+     * harm to such a replica: it takes a dropped entry as removed. */
+    static Predicate<Entry> droppable(ReplicaContext surroundings, Stability stability) {
+        CausalContext seen = surroundings.context().snapshot();
+        boolean isAllStable = covers(stability.seenByActive(), seen);
+        boolean isSeenByAll = isAllStable && covers(stability.seenByAll(), seen);
+        return entry -> isSeenByAll
+                || (stability.isFinal() && entry.origin.equals(surroundings.replica()))
+                || (!stability.isLeftOut(entry.origin)
+                        && (isAllStable || stability.isSettled(entry.origin, entry.event)));
+    }
+
+    private static boolean covers(VersionVector stable, CausalContext events) {
+        return events.origins().stream().allMatch(origin -> stable.covers(origin, events.max(origin)));
     }
 
     /** Returns the format of these stores. */

@@ -6,18 +6,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
 import org.crdt4j.crdt.WireFormat;
 import org.jspecify.annotations.Nullable;
@@ -243,16 +244,14 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
 
     @Override
     protected DotMap<K, CountStore> compact(DotMap<K, CountStore> present, VersionVector stable, Owner editor) {
-        Predicate<ReplicaId> droppable = CountStore.droppable(replicaContext(), stable);
-        DotMap<K, CountStore> smaller = present;
-        for (K key : Set.copyOf(present.keys())) {
-            CountStore counts = Objects.requireNonNull(present.get(key));
-            CountStore kept = counts.withoutZeros(droppable);
-            if (kept != counts) {
-                smaller = smaller.put(key, kept, editor);
-            }
-        }
-        return smaller;
+        return compact(present, Stability.of(stable), editor);
+    }
+
+    @InternalApi
+    @Override
+    protected DotMap<K, CountStore> compact(DotMap<K, CountStore> present, Stability stability, Owner editor) {
+        Predicate<CountStore.Entry> droppable = CountStore.droppable(replicaContext(), stability);
+        return stability.compactRows(present, editor, (key, counts) -> counts.withoutZeros(droppable));
     }
 
     private void compare(

@@ -2,6 +2,7 @@
 package org.crdt4j.counter;
 
 import java.math.BigInteger;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
@@ -11,6 +12,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.ValueChange;
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +145,13 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
 
     @Override
     protected CountStore compact(CountStore present, VersionVector stable, Owner editor) {
-        return present.withoutZeros(CountStore.droppable(replicaContext(), stable));
+        return compact(present, Stability.of(stable), editor);
+    }
+
+    @InternalApi
+    @Override
+    protected CountStore compact(CountStore present, Stability stability, Owner editor) {
+        return present.withoutZeros(CountStore.droppable(replicaContext(), stability));
     }
 
     @Override

@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -462,6 +463,18 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
      */
     protected S compact(S present, VersionVector stable, Owner editor) {
         return present;
+    }
+
+    @InternalApi
+    @Override
+    public final void compact(Stability stability) {
+        store = compact(store, stability, owner());
+    }
+
+    /** Like the other form, for a type that need not wait for the replicas that are left out, or that works in portions. */
+    @InternalApi
+    protected S compact(S present, Stability stability, Owner editor) {
+        return compact(present, stability.seenByAll(), editor);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,12 @@ public interface Crdt<D extends Delta<D>, C> {
      * @param stable events that every replica has seen; every event not yet seen here must causally follow all of them
      */
     void compact(VersionVector stable);
+
+    /** Compacts as far as is safe although some replicas are left out. By default it waits for them. */
+    @InternalApi
+    default void compact(Stability stability) {
+        compact(stability.seenByAll());
+    }
 
     /**
      * Sets the observer. It receives each change of the visible value, local or joined, exactly once and after it was made.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotSet;
@@ -149,6 +150,12 @@ public abstract class KernelCrdt<T extends Crdt<D, C>, D extends Delta<D>, C, O>
     @Override
     public final void compact(VersionVector stable) {
         kernel.compact(stable);
+    }
+
+    @InternalApi
+    @Override
+    public final void compact(Stability stability) {
+        kernel.compact(stability);
     }
 
     @Override

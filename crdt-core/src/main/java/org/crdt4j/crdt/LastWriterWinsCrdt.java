@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -133,7 +134,13 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
                 return commit(changed, delta);
             }
         }
-        return writeAndReport(key, replicaContext().nextTimestamp(LastWriterWins.latest(store().get(key))), value);
+        HybridTimestamp seen = LastWriterWins.latest(store().get(key));
+        return writeAndReport(
+                key, value == null ? timeOfRemoval(seen) : replicaContext().nextTimestamp(seen), value);
+    }
+
+    private HybridTimestamp timeOfRemoval(HybridTimestamp seen) {
+        return new HybridTimestamp(replicaContext().nextTimeOfRemoval(seen.packed()));
     }
 
     /**
@@ -146,6 +153,11 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(time, "time");
         checkOrder(key, time);
+        replicaContext().noteOwnTime();
+        return writeAt(key, time, value);
+    }
+
+    private Causal<DotMap<K, DotFun<Stamped<V>>>> writeAt(K key, HybridTimestamp time, @Nullable V value) {
         if (!hears()) {
             DotMap<K, DotFun<Stamped<V>>> changed = store().ownedBy(owner());
             DotMap<K, DotFun<Stamped<V>>> delta =
@@ -196,8 +208,8 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         if (keys.isEmpty()) {
             return inOneDelta(() -> {});
         }
-        HybridTimestamp now = replicaContext().nextTimestamp(LastWriterWins.latest(removed));
-        return inOneDelta(() -> keys.forEach(key -> write(key, now, null)));
+        HybridTimestamp now = timeOfRemoval(LastWriterWins.latest(removed));
+        return inOneDelta(() -> keys.forEach(key -> writeAt(key, now, null)));
     }
 
     /**
@@ -273,21 +285,43 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     @Override
     protected final DotMap<K, DotFun<Stamped<V>>> compact(
             DotMap<K, DotFun<Stamped<V>>> present, VersionVector stable, Owner editor) {
-        Map<K, DotFun<Stamped<V>>> gone = LastWriterWins.forgettable(present, stable);
-        if (gone.isEmpty()) {
+        return compact(present, Stability.of(stable), editor);
+    }
+
+    @InternalApi
+    @Override
+    protected final DotMap<K, DotFun<Stamped<V>>> compact(
+            DotMap<K, DotFun<Stamped<V>>> present, Stability stability, Owner editor) {
+        int rows = present.size();
+        if (rows == TimedWrites.present(present)) {
             return present;
         }
-        advanceClock(LastWriterWins.latest(gone.values()).packed());
-        /* A clock does not pass a time that is too far ahead. Such a removal stays until the time has come. */
-        HybridTimestamp now = replicaContext().nextTimestamp(HybridTimestamp.ZERO);
-        gone.values().removeIf(writes -> LastWriterWins.latest(writes).compareTo(now) >= 0);
-        DotMap<K, DotFun<Stamped<V>>> smaller = present;
-        for (K key : gone.keySet()) {
-            smaller = smaller.put(key, DotFun.empty(), editor);
+        DotMap<K, DotFun<Stamped<V>>> smaller = stability.compactRows(
+                present, editor, (key, writes) -> forget(writes, stability) ? DotFun.empty() : writes);
+        if (smaller.size() < rows) {
+            TimedWrites.takeGone(smaller);
         }
-        TimedWrites.takeGone(smaller);
-        forgottenUntil = forgottenUntil.max(LastWriterWins.latest(gone.values()));
         return smaller;
+    }
+
+    /* A replica that is left out may have an older put of the key, which only the removal can overrule. */
+    private boolean forget(DotFun<Stamped<V>> writes, Stability stability) {
+        if (!LastWriterWins.isForgettable(writes, stability.seenByAll())) {
+            return false;
+        }
+        HybridTimestamp time = LastWriterWins.latest(writes);
+        if (!stability.mayForgetRemovalAt(time)) {
+            return false;
+        }
+        advanceClock(time.packed());
+        /* A clock does not pass a time that is too far ahead. Such a removal stays until the time has come. */
+        if (time.compareTo(replicaContext().nextTimestamp(HybridTimestamp.ZERO)) >= 0) {
+            return false;
+        }
+        if (stability.isFinal()) {
+            forgottenUntil = forgottenUntil.max(time);
+        }
+        return true;
     }
 
     /* advances the clock past the time of removed writes, if there are any */

@@ -2,6 +2,7 @@
 package org.crdt4j.crdt;
 
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.VersionVector;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,13 @@ public interface OpCrdt<O, S extends Delta<S>, C> {
      * @param stable operations that every replica has delivered; every operation not yet delivered here must causally follow all of them
      */
     void compact(VersionVector stable);
+
+    /**
+     * Compacts as far as is safe for any later operation: that of a restored backup, and an event of a log, need not follow the stable
+     * ones. By default it drops nothing.
+     */
+    @InternalApi
+    default void compact(Stability stability) {}
 
     /**
      * Sets the observer. It receives each change of the visible value exactly once and after it was made.

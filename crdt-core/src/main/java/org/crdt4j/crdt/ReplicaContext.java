@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.EventSource;
@@ -70,6 +71,10 @@ public interface ReplicaContext extends EventSource {
      * @throws org.crdt4j.error.LimitExceededException if it is too large
      */
     default void admit(Object value) {}
+
+    /** Records that the application gives the writes of this object their times, so that later ones may be older than a removal. */
+    @InternalApi
+    default void noteOwnTime() {}
 
     /**
      * Returns the time for a new write.

@@ -14,6 +14,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.flag.EnableWinsFlag;
 import org.crdt4j.register.LastWriterWinsRegister;
 import org.crdt4j.register.MultiValueRegister;
@@ -126,8 +127,13 @@ public final class FieldObject<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     protected FieldStore compact(FieldStore present, VersionVector stable, Owner editor) {
+        return compact(present, Stability.of(stable), editor);
+    }
+
+    @Override
+    protected FieldStore compact(FieldStore present, Stability stability, Owner editor) {
         T compacted = over(present);
-        compacted.compact(stable);
+        compacted.compact(stability);
         S kept = storeOf(compacted);
         return kept == content(present) ? present : new FieldStore(kind, kept);
     }

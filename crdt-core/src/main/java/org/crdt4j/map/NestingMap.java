@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -24,6 +25,7 @@ import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -294,17 +296,18 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
 
     @Override
     protected final DotMap<K, KeyStore<S>> compact(DotMap<K, KeyStore<S>> present, VersionVector stable, Owner editor) {
-        DotMap<K, KeyStore<S>> smaller = present;
-        for (K key : Set.copyOf(present.keys())) {
-            KeyStore<S> entry = Objects.requireNonNull(present.get(key));
+        return compact(present, Stability.of(stable), editor);
+    }
+
+    @InternalApi
+    @Override
+    protected final DotMap<K, KeyStore<S>> compact(DotMap<K, KeyStore<S>> present, Stability stability, Owner editor) {
+        return stability.compactRows(present, editor, (key, entry) -> {
             T compacted = child(key, entry.child());
-            compacted.compact(stable);
+            compacted.compact(stability);
             S kept = storeOf(compacted);
-            if (kept != entry.child()) {
-                smaller = smaller.put(key, new KeyStore<>(entry.alive(), kept), editor);
-            }
-        }
-        return smaller;
+            return kept == entry.child() ? entry : new KeyStore<>(entry.alive(), kept);
+        });
     }
 
     /* For an absent child, the change is that from or to the empty child. */

@@ -70,6 +70,16 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     }
 
     @Override
+    public long nextTimeOfRemoval(long seen) {
+        return root.nextTimeOfRemoval(seen);
+    }
+
+    @Override
+    public void noteOwnTime() {
+        root.noteOwnTime();
+    }
+
+    @Override
     public long monotonicNanos() {
         return root.monotonicNanos();
     }

@@ -18,6 +18,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.op.OperationLog.Base;
@@ -44,6 +45,10 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
     private final Map<ReplicaId, Long> events = new HashMap<>();
     private VersionVector forgotten = VersionVector.empty();
     private VersionVector stableOperations = VersionVector.empty();
+
+    /* the part of the stable operations that the replicas which are left out have too */
+    private VersionVector seenByAll = VersionVector.empty();
+
     private long keptBytes;
     private boolean isCompacted;
 
@@ -223,7 +228,24 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         }
     }
 
-    void compact(VersionVector stable) {
+    /* A peer that lacks a dropped operation gets the whole state, so the kept ones need not wait for a replica that is left out. */
+    void compact(Stability stability) {
+        stability.spent(kept.size());
+        dropKept(stability.seenByAll());
+        if (stability.seenByAll().covers(forgotten)) {
+            seenByAll = stableOperations;
+        }
+        dropKept(stability.seenByActive());
+        if (stableOperations.isEmpty() || isAnyOfALogInEffect()) {
+            return;
+        } else if (stability.isFinal() && !seenByAll.isEmpty()) {
+            isCompacted = true;
+            object.compact(seenByAll);
+        }
+        object.compact(stability.renumbered(seenByAll, stableOperations));
+    }
+
+    private void dropKept(VersionVector stable) {
         if (stable.covers(forgotten)) {
             stableOperations = stableOperations.join(notKept());
         }
@@ -241,10 +263,6 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         }
         kept.clear();
         kept.addAll(left);
-        if (!stableOperations.isEmpty() && !isAnyOfALogInEffect()) {
-            isCompacted = true;
-            object.compact(stableOperations);
-        }
     }
 
     /* returns the operations that took effect and are not kept; for each origin, the kept ones are its latest */

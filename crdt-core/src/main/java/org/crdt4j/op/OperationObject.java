@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.VersionVector;
@@ -15,6 +16,7 @@ import org.crdt4j.crdt.LatticeType;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.op.OperationLog.Base;
@@ -330,8 +332,14 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      */
     @Override
     public void compact(VersionVector stable) {
+        compact(Stability.of(stable));
+    }
+
+    @InternalApi
+    @Override
+    public void compact(Stability stability) {
         if (present != null) {
-            present.compact(stable);
+            present.compact(stability);
         }
     }
 
