@@ -33,6 +33,7 @@
     <module>integrations/crdt-jdbc</module>
     <module>integrations/crdt-kafka</module>
     <module>integrations/crdt-yjs</module>
+    <module>integrations/crdt-server</module>
     <module>integrations/crdt4j-spring-boot-starter</module>
     <module>tools/crdt-inspector</module>
     <module>tools/crdt-testkit</module>
@@ -101,6 +102,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <java-websocket.version>1.6.0</java-websocket.version>
+    <jetty.version>12.1.15</jetty.version>
     <jline.version>3.30.6</jline.version>
 
     <!-- The newest pair that runs on JDK 17. -->
@@ -195,6 +197,11 @@
       <dependency>
         <groupId>org.crdt4j</groupId>
         <artifactId>crdt-yjs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,7 +13,7 @@
   <description>Replicated objects by user or document, kept in a database and loaded on use.</description>
 
   <properties>
-    <doclint.packages>-org.crdt4j.spaces.cache</doclint.packages>
+    <doclint.packages>-org.crdt4j.spaces.cache,-org.crdt4j.spaces.socket.link</doclint.packages>
   </properties>
 
   <dependencies>
@@ -24,6 +24,25 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <!-- For SocketServlet. A servlet container brings these. -->
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>6.0.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.websocket</groupId>
+      <artifactId>jakarta.websocket-api</artifactId>
+      <version>2.1.1</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.websocket</groupId>
+      <artifactId>jakarta.websocket-client-api</artifactId>
+      <version>2.1.1</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

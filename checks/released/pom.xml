@@ -53,6 +53,11 @@
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-server</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
       <artifactId>crdt-yjs</artifactId>
       <scope>test</scope>
     </dependency>

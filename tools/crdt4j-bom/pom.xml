@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>org.crdt4j</groupId>
+        <artifactId>crdt-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.crdt4j</groupId>
         <artifactId>crdt-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>

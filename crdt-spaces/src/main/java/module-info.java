@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Spaces: named groups of replicated objects that are kept in a store and loaded on use. */
+@SuppressWarnings("module") // the modules that get the internal packages are built later
 module org.crdt4j.spaces {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
+    requires static jakarta.servlet;
+    requires static jakarta.websocket;
+    requires static jakarta.websocket.client;
 
+    exports org.crdt4j.spaces.servlet;
+    exports org.crdt4j.spaces.socket;
     exports org.crdt4j.spaces.store;
+    exports org.crdt4j.spaces.socket.link to
+            org.crdt4j.server;
 }

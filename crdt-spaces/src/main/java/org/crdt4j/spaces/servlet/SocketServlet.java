@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.servlet;
+
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.websocket.DeploymentException;
+import jakarta.websocket.server.ServerContainer;
+import jakarta.websocket.server.ServerEndpointConfig;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.link.Links;
+import org.crdt4j.spaces.socket.link.Origins;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves an endpoint by Jakarta WebSocket. Map it to a path such as {@code /documents/*}. The container's filters see each request
+ * before it becomes a WebSocket, so the application's login applies, and {@link Handshake#principal} has its user.
+ */
+@SuppressWarnings("exports") // a servlet container has the Jakarta modules
+public final class SocketServlet extends HttpServlet {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient SocketEndpoint endpoint;
+    private final transient Origins origins;
+    private transient volatile @Nullable Links links;
+
+    /**
+     * Creates the servlet. Pages of the application's own host may connect, and so may clients that are no browsers.
+     *
+     * @param origins other pages that may connect, such as {@code https://app.example.com}; {@code *} allows all
+     */
+    public SocketServlet(SocketEndpoint endpoint, String... origins) {
+        this.endpoint = Objects.requireNonNull(endpoint, "endpoint");
+        this.origins = new Origins(List.of(origins));
+    }
+
+    @Override
+    public void init() throws ServletException {
+        container();
+        links = Links.start(endpoint);
+    }
+
+    @Override
+    protected void doGet(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
+            response.setHeader("Upgrade", "websocket");
+            response.setStatus(426);
+            return;
+        }
+        Handshake handshake;
+        try {
+            handshake = handshake(request);
+        } catch (IllegalArgumentException invalid) {
+            response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
+            return;
+        }
+        Links open = links;
+        if (open == null) {
+            response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+        } else if (origins.allow(handshake) || Origins.isOwnPage(handshake)) {
+            upgrade(request, response, new JakartaWire(open, handshake));
+        } else {
+            response.setStatus(HttpServletResponse.SC_FORBIDDEN);
+        }
+    }
+
+    private void upgrade(HttpServletRequest request, HttpServletResponse response, JakartaWire wire)
+            throws IOException, ServletException {
+        ServerEndpointConfig config = ServerEndpointConfig.Builder.create(JakartaWire.class, "/")
+                .configurator(wire.configurator())
+                .build();
+        try {
+            container().upgradeHttpToWebSocket(request, response, config, Map.of());
+        } catch (DeploymentException refused) {
+            throw new ServletException(refused);
+        }
+    }
+
+    /** Cuts the address as the client sent it, since the container's own path lacks what follows a semicolon. */
+    private static Handshake handshake(HttpServletRequest request) {
+        String uri = request.getRequestURI();
+        String mount = request.getContextPath() + request.getServletPath();
+        if (!uri.equals(mount) && !uri.startsWith(mount + "/")) {
+            throw new IllegalArgumentException("the address is not in its normal form");
+        }
+        Map<String, String> headers = new HashMap<>();
+        for (String name : Collections.list(request.getHeaderNames())) {
+            String separator = name.equalsIgnoreCase("Cookie") ? "; " : ", ";
+            headers.put(name, String.join(separator, Collections.list(request.getHeaders(name))));
+        }
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        return Handshake.of(uri.substring(mount.length()) + query, headers, request.getUserPrincipal());
+    }
+
+    private ServerContainer container() throws ServletException {
+        if (getServletContext().getAttribute(ServerContainer.class.getName()) instanceof ServerContainer container) {
+            return container;
+        }
+        throw new ServletException("this servlet container has no Jakarta WebSocket; add its module for WebSockets");
+    }
+
+    /** Closes all sockets, with a code after which clients reconnect. */
+    @Override
+    public void destroy() {
+        Links open = links;
+        links = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.socket;
+
+/** Takes the messages of one WebSocket. The web server calls it from one thread at a time. */
+public interface SocketSession {
+
+    /** Returns the size limit for the next message. A larger one closes the socket with the code 1009. */
+    int maxMessageBytes();
+
+    /** Handles a binary message. While it blocks, nothing more is read from this socket. */
+    void receive(byte[] message);
+
+    /** Ends the session. It is the last call, whoever has closed the socket, and is never made from within a call of the connection. */
+    void closed();
+}

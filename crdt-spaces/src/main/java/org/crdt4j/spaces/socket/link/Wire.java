@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.socket.link;
+
+import java.io.IOException;
+
+/** A WebSocket of some web server. */
+public interface Wire {
+
+    /** Begins to write a message, without blocking. It is not called again before {@link Link#written}. */
+    void write(byte[] message);
+
+    /** Sends a ping. It may block. */
+    void ping() throws IOException;
+
+    /** Closes the socket, also if the peer reads nothing. It may block. */
+    void close(int code, String reason) throws IOException;
+}

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.socket.link;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.junit.jupiter.api.Test;
+
+/** Links on virtual time, with wires that take a message only when the test says so. */
+final class LinkTest {
+    private static final int LIMIT = 1 << 20;
+
+    private final Queue<Runnable> later = new ArrayDeque<>();
+    private final List<String> sessions = new ArrayList<>();
+    private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
+
+    private final class Client implements Wire {
+        final List<String> saw = new ArrayList<>();
+        final Link link = links.link(this);
+
+        Client(String name) {
+            link.open(Handshake.of("/" + name, Map.of(), null));
+        }
+
+        @Override
+        public void write(byte[] message) {
+            saw.add(message.length + " bytes");
+        }
+
+        @Override
+        public void ping() {
+            saw.add("ping");
+        }
+
+        @Override
+        public void close(int code, String reason) {
+            saw.add("close " + code);
+        }
+    }
+
+    private SocketSession session(String name) {
+        return new SocketSession() {
+            @Override
+            public int maxMessageBytes() {
+                return LIMIT;
+            }
+
+            @Override
+            public void receive(byte[] message) {
+                sessions.add(name + " sent " + message.length);
+            }
+
+            @Override
+            public void closed() {
+                sessions.add(name + " closed");
+            }
+        };
+    }
+
+    private void pass(int seconds) {
+        for (int tick = 0; tick <= seconds * Links.TICKS_A_SECOND; tick++) {
+            while (!later.isEmpty()) {
+                later.remove().run();
+            }
+            if (tick < seconds * Links.TICKS_A_SECOND) {
+                links.tick();
+            }
+        }
+    }
+
+    @Test
+    void messagesAreWrittenOneAtATime_andTheCloseFollowsThem() {
+        Client ann = new Client("ann");
+        ann.link.send(new byte[1]);
+        ann.link.send(new byte[2]);
+        ann.link.close(4403, "no");
+        ann.link.send(new byte[4]);
+        pass(0);
+        assertEquals(List.of("1 bytes"), ann.saw);
+        assertEquals(3, ann.link.queuedBytes());
+
+        ann.link.written();
+        ann.link.written();
+        assertEquals(List.of(), sessions);
+        ann.link.lost();
+        pass(0);
+        assertEquals(List.of("1 bytes", "2 bytes", "close 4403"), ann.saw);
+        assertEquals(List.of("ann closed"), sessions);
+    }
+
+    @Test
+    void aSilentClientIsDropped_andOneThatAnswersPingsStays() {
+        Client silent = new Client("silent");
+        Client idle = new Client("idle");
+        for (int round = 0; round < 10; round++) {
+            pass(Link.PING_SECONDS + 1);
+            idle.link.pong();
+        }
+        assertEquals(List.of("ping", "ping", "close 1001"), silent.saw);
+        assertEquals(List.of("silent closed"), sessions);
+    }
+
+    @Test
+    void aClientThatSendsButNeverReadsIsDropped() {
+        Client deaf = new Client("deaf");
+        deaf.link.send(new byte[10]);
+        for (int second = 0; second <= Link.SILENT_SECONDS; second++) {
+            deaf.link.pong();
+            pass(1);
+        }
+        assertEquals(List.of("10 bytes", "close 1001"), deaf.saw);
+    }
+
+    @Test
+    void aLargeMessageGetsTheTimeOfASlowNetwork() {
+        Client slow = new Client("slow");
+        slow.link.send(new byte[4 << 20]);
+        pass(400);
+        slow.link.written();
+        pass(1);
+        assertEquals(List.of(), sessions);
+    }
+
+    @Test
+    void theQueueOfAClientIsBounded() {
+        Client deaf = new Client("deaf");
+        byte[] message = new byte[1 << 20];
+        for (int sent = 0; sent < 100; sent++) {
+            deaf.link.send(message);
+        }
+        pass(0);
+        assertEquals(List.of("1048576 bytes", "close 1013"), deaf.saw);
+    }
+
+    @Test
+    void unfinishedMessagesShareTheirMemory_andSmallOnesAlwaysPass() {
+        Client first = new Client("first");
+        Client second = new Client("second");
+        Client typist = new Client("typist");
+        first.link.receive(ByteBuffer.allocate(LIMIT), false);
+        second.link.receive(ByteBuffer.allocate(LIMIT / 2), false);
+        typist.link.receive(ByteBuffer.allocate(20), true);
+        first.link.lost();
+        pass(0);
+        typist.link.receive(ByteBuffer.allocate(LIMIT - 1), false);
+        typist.link.receive(ByteBuffer.allocate(1), true);
+
+        assertEquals(List.of("close 1013"), second.saw);
+        assertEquals(List.of("typist sent 20", "second closed", "first closed", "typist sent " + LIMIT), sessions);
+    }
+
+    @Test
+    void originsAreComparedWhole() {
+        Origins origins = new Origins(List.of("https://App.example.com"));
+        assertTrue(origins.allow(from("https://app.example.com:443", "sync.example.com")));
+        assertTrue(origins.allow(from("http://localhost:5173", "127.0.0.1:1234")));
+        for (String other : List.of(
+                "http://app.example.com",
+                "https://app.example.com:8443",
+                "https://app.example.com.example.org",
+                "https://app.example.com@example.org",
+                "http://localhost:5173",
+                "null",
+                "")) {
+            assertFalse(origins.allow(from(other, "sync.example.com")), other);
+        }
+        assertFalse(origins.allow(from("http://rebound.example.org:1234", "rebound.example.org:1234")));
+        assertThrows(IllegalArgumentException.class, () -> new Origins(List.of("app.example.com")));
+    }
+
+    private static Handshake from(String origin, String host) {
+        return Handshake.of("/", Map.of("origin", origin, "host", host), null);
+    }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.server;
+
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.link.Link;
+import org.crdt4j.spaces.socket.link.Links;
+import org.crdt4j.spaces.socket.link.Wire;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.websocket.core.CloseStatus;
+import org.eclipse.jetty.websocket.core.CoreSession;
+import org.eclipse.jetty.websocket.core.Frame;
+import org.eclipse.jetty.websocket.core.FrameHandler;
+import org.eclipse.jetty.websocket.core.OpCode;
+import org.jspecify.annotations.Nullable;
+
+/** One socket of Jetty. It asks for the next frame when the last is handled, so a fast client waits instead of filling a queue. */
+final class JettyWire implements FrameHandler, Wire {
+
+    private final Links links;
+    private @Nullable Handshake handshake;
+    private volatile @Nullable CoreSession socket;
+    private volatile @Nullable Link link;
+    private volatile boolean writing;
+    private final Callback whenWritten = Callback.from(this::written, failure -> lost());
+
+    JettyWire(Links links, Handshake handshake) {
+        this.links = links;
+        this.handshake = handshake;
+    }
+
+    @Override
+    public void onOpen(CoreSession opened, Callback callback) {
+        socket = opened;
+        link = links.link(this);
+        callback.succeeded();
+        link().open(Objects.requireNonNull(handshake));
+        handshake = null;
+        opened.demand();
+    }
+
+    @Override
+    public void onFrame(Frame frame, Callback callback) {
+        switch (frame.getOpCode()) {
+            case OpCode.BINARY, OpCode.CONTINUATION -> link().receive(payload(frame), frame.isFin());
+            case OpCode.TEXT -> link().receiveText();
+            case OpCode.PONG -> link().pong();
+            case OpCode.PING -> {
+                Callback next = Callback.from(() -> next(callback), callback::failed);
+                socket().sendFrame(new Frame(OpCode.PONG, payload(frame)), next, false);
+                return;
+            }
+            default -> {
+                callback.succeeded(); // Jetty answers the close frame
+                return;
+            }
+        }
+        next(callback);
+    }
+
+    private void next(Callback handled) {
+        handled.succeeded();
+        socket().demand();
+    }
+
+    private static ByteBuffer payload(Frame frame) {
+        return frame.hasPayload() ? frame.getPayload().slice() : ByteBuffer.allocate(0);
+    }
+
+    @Override
+    public void onError(Throwable failure, Callback callback) {
+        callback.succeeded(); // Jetty closes the socket next
+    }
+
+    @Override
+    public void onClosed(CloseStatus status, Callback callback) {
+        lost();
+        callback.succeeded();
+    }
+
+    @Override
+    public void write(byte[] message) {
+        writing = true;
+        socket().sendFrame(new Frame(OpCode.BINARY, ByteBuffer.wrap(message)), whenWritten, false);
+    }
+
+    private void written() {
+        writing = false;
+        link().written();
+    }
+
+    private void lost() {
+        Link opened = link;
+        if (opened != null) {
+            opened.lost();
+        }
+    }
+
+    @Override
+    public void ping() {
+        socket().sendFrame(new Frame(OpCode.PING), Callback.NOOP, false);
+    }
+
+    @Override
+    public void close(int code, String reason) {
+        if (writing) {
+            socket().abort(); // a close frame would wait behind what the client does not read
+        } else {
+            socket().close(code, reason, Callback.NOOP);
+        }
+    }
+
+    private CoreSession socket() {
+        return Objects.requireNonNull(socket);
+    }
+
+    private Link link() {
+        return Objects.requireNonNull(link);
+    }
+}

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.link.Links;
+import org.crdt4j.spaces.socket.link.Origins;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves endpoints over WebSockets until it is closed, and keeps the JVM alive that long. A plain {@code GET /} answers 200, for health
+ * checks.
+ */
+public final class SocketServer implements AutoCloseable {
+
+    private final Server jetty;
+    private final ServerConnector connector;
+    private final Map<String, Links> endpoints = new LinkedHashMap<>();
+
+    private SocketServer(Builder settings) {
+        QueuedThreadPool threads = new QueuedThreadPool();
+        threads.setName("crdt4j-server");
+        threads.setMinThreads(4);
+        jetty = new Server(threads);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setUriCompliance(UriCompliance.UNSAFE); // a path names a document, never a file
+        SslContextFactory.Server tls = null;
+        if (settings.tls != null) {
+            tls = new SslContextFactory.Server();
+            tls.setSslContext(settings.tls);
+        }
+        connector = new ServerConnector(jetty, tls, new HttpConnectionFactory(http));
+        connector.setHost(settings.host);
+        connector.setPort(settings.port);
+        connector.setReuseAddress(true);
+        connector.setAcceptQueueSize(4096); // all clients return at once after a restart
+        jetty.addConnector(connector);
+        settings.endpoints.forEach((path, endpoint) -> endpoints.put(path, Links.start(endpoint)));
+        jetty.setHandler(new Upgrades(endpoints, settings.origins));
+    }
+
+    /** Returns a builder for a server on a free port of 127.0.0.1. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Returns the port on which the server listens. */
+    public int port() {
+        return connector.getLocalPort();
+    }
+
+    /** Closes all sockets, with a code after which clients reconnect, and frees the port. */
+    @Override
+    public void close() {
+        endpoints.values().forEach(Links::close);
+        try {
+            jetty.stop();
+        } catch (Exception failure) {
+            throw new IllegalStateException("the server did not stop cleanly", failure);
+        }
+    }
+
+    /** The settings of a server. */
+    public static final class Builder {
+        private final Map<String, SocketEndpoint> endpoints = new LinkedHashMap<>();
+        private String host = "127.0.0.1";
+        private int port;
+        private Origins origins = new Origins(List.of());
+        private @Nullable SSLContext tls;
+
+        private Builder() {}
+
+        /** Serves an endpoint at a path, such as {@code /} or {@code /spaces}, and at all paths below it. The longest match wins. */
+        public Builder endpoint(String path, SocketEndpoint endpoint) {
+            if (!path.matches("/|(/[\\w.~-]+)+/?")) {
+                throw new IllegalArgumentException("a path begins with / and needs no escapes: " + path);
+            }
+            String mount = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+            if (endpoints.putIfAbsent(mount, Objects.requireNonNull(endpoint, "endpoint")) != null) {
+                throw new IllegalArgumentException("the path has an endpoint already: " + path);
+            }
+            return this;
+        }
+
+        /** Sets the address to listen on. The default is 127.0.0.1; {@code 0.0.0.0} lets other machines connect. */
+        public Builder host(String host) {
+            this.host = Objects.requireNonNull(host, "host");
+            return this;
+        }
+
+        /** Sets the port. The default, 0, takes a free one. */
+        public Builder port(int port) {
+            if (port < 0 || port > 0xFFFF) {
+                throw new IllegalArgumentException("a port is between 0 and 65535: " + port);
+            }
+            this.port = port;
+            return this;
+        }
+
+        /**
+         * Names the pages that may connect, such as {@code https://app.example.com}; {@code *} allows all. Pages on {@code localhost}
+         * may always connect to {@code localhost}. Clients that are no browsers are not checked.
+         */
+        public Builder origins(String... origins) {
+            this.origins = new Origins(List.of(origins));
+            return this;
+        }
+
+        /** Serves {@code wss://} instead of {@code ws://}. */
+        public Builder tls(SSLContext context) {
+            this.tls = Objects.requireNonNull(context, "context");
+            return this;
+        }
+
+        /**
+         * Starts the server. It listens when this returns.
+         *
+         * @throws UncheckedIOException if it cannot listen, for example because the port is taken
+         */
+        public SocketServer start() {
+            if (endpoints.isEmpty()) {
+                throw new IllegalStateException("the server has no endpoint");
+            }
+            SocketServer server = new SocketServer(this);
+            try {
+                server.jetty.start();
+                return server;
+            } catch (Exception failure) {
+                server.close();
+                IOException cause = failure instanceof IOException io ? io : new IOException(failure);
+                Throwable reason = Objects.requireNonNullElse(failure.getCause(), failure);
+                throw new UncheckedIOException("cannot listen on " + host + ":" + port + ": " + reason, cause);
+            }
+        }
+    }
+}
