@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.error.LimitExceededException;
 
 /**
@@ -24,6 +25,7 @@ public final class HybridClock {
     /* a packed timestamp; a thread that raises it has created the new value */
     private final AtomicLong last;
     private volatile boolean ahead;
+    private volatile boolean trusting;
 
     /**
      * Creates a clock with the default limit.
@@ -163,7 +165,25 @@ public final class HybridClock {
      * @return the latest that {@link #check} accepts
      */
     public HybridTimestamp latestAcceptable() {
+        if (trusting) {
+            return HybridTimestamp.MAX;
+        }
         return HybridTimestamp.of(Math.min(HybridTimestamp.MAX_MILLIS, wallMillis() + maxSkewMillis), 0xFFFF);
+    }
+
+    /**
+     * Runs code for which {@link #latestAcceptable} has no limit. The caller must keep other threads from receiving meanwhile.
+     *
+     * @param action receives data that is trusted
+     */
+    @InternalApi
+    public void acceptingAnyTime(Runnable action) {
+        trusting = true;
+        try {
+            action.run();
+        } finally {
+            trusting = false;
+        }
     }
 
     /**

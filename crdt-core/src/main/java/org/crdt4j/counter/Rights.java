@@ -5,10 +5,13 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.WireFormat;
@@ -201,6 +204,28 @@ public final class Rights implements Delta<Rights> {
         return balance.signum() < 0
                 ? split.join(given(old, next, balance.negate().longValueExact()))
                 : split;
+    }
+
+    /**
+     * Returns the replicas that have incremented, transferred or decremented more here than in a state.
+     *
+     * @param state the state into which this delta would be joined
+     * @return the replicas for which this delta speaks
+     */
+    @InternalApi
+    public Set<ReplicaId> raisedBeyond(Rights state) {
+        Set<ReplicaId> raised = new HashSet<>();
+        given.forEach((grant, amount) -> {
+            if (amount > state.givenBy(grant.from(), grant.to())) {
+                raised.add(grant.from());
+            }
+        });
+        used.forEach((replica, amount) -> {
+            if (amount > state.usedBy(replica)) {
+                raised.add(replica);
+            }
+        });
+        return raised;
     }
 
     /** Returns the join; this object if the other delta adds nothing. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
@@ -106,6 +107,15 @@ public interface WireInput {
      * @return a copy of the bytes
      */
     byte[] readBytes();
+
+    /**
+     * Learns that the message removes elements which are not in its context, so that a reader can refuse the removal of future ones.
+     *
+     * @param origin the replica that has made them
+     * @param event the highest of their names
+     */
+    @InternalApi
+    default void noteRemoval(ReplicaId origin, long event) {}
 
     /**
      * Creates the exception that refuses the message.

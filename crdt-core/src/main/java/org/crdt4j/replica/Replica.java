@@ -53,6 +53,7 @@ import org.crdt4j.replica.sync.Synchronizer;
 import org.crdt4j.replica.unreadable.KnownTypes;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
@@ -96,6 +97,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Introductions introductions;
     private final Updates updates;
     private final Upkeep upkeep;
+    private final ClockCorrection clock;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
     private final Reconciliation reconciliation;
@@ -136,7 +138,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         updates = new Updates(state, replicaLock, replies, journal, listeners);
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
-        ClockCorrection clock = new ClockCorrection(name, state, updates, lookup);
+        clock = new ClockCorrection(name, state, updates, lookup);
         Retention retention = new Retention(state, time, builder.retention);
         RightsRequests rights =
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
@@ -558,6 +560,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     @Override
     public void close() {
         replicaLock.close(waiters::wakeAll);
+    }
+
+    ReplicaLog log() {
+        Uploads uploads = new Uploads(state, unreadable.types(), updates, clock::correct);
+        return new ReplicaLog(
+                state, replicaLock, unreadable, bytes -> reception.receive(decoder.decode(bytes)), uploads);
     }
 
     /** Returns the state, for tests. */

@@ -124,6 +124,7 @@ final class DeltaFormat implements WireFormat<Causal<SequenceStore>> {
         if (first.counter() > Authors.MAX_NUMBER || further > Authors.MAX_NUMBER - first.counter()) {
             throw SequenceFormat.beyondBounds();
         }
+        in.noteRemoval(first.replica(), first.counter() + further);
         if (further < Integer.MAX_VALUE) {
             return new RemovalDelta(
                     content, event.replica(), event.counter(), first.replica(), first.counter(), (int) further + 1);

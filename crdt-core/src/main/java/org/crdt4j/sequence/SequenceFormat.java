@@ -127,6 +127,7 @@ final class SequenceFormat implements WireFormat<SequenceStore> {
         }
         CausalContext removedElsewhere = WireFormat.context().read(in);
         checkBounds(removedElsewhere);
+        removedElsewhere.origins().forEach(origin -> in.noteRemoval(origin, removedElsewhere.max(origin)));
         List<Span> spans = new ArrayList<>(heads.size());
         Object units = visible == 0 ? content.make(0) : content.read(visible, in);
         int at = 0;

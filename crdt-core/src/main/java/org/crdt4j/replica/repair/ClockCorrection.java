@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -106,6 +107,16 @@ public final class ClockCorrection implements Upkeep {
         }
     }
 
+    /** Corrects the writes of some replicas on some objects. They must be earlier identities of this one, or otherwise unable to do it. */
+    public void correct(List<ObjectEntry<?, ?, ?>> objects, Predicate<ReplicaId> authors) {
+        HybridClock clock = state.settings().clock();
+        if (clock.notice()) {
+            fruitless = false;
+            correct();
+        }
+        objects.forEach(entry -> correct(entry, clock.latestAcceptable(), authors));
+    }
+
     /* a retired replica does not correct its own writes */
     private void takeOver() {
         if (!wasAhead || state.received().retirements().size() == retirements) {
@@ -126,7 +137,7 @@ public final class ClockCorrection implements Upkeep {
         state.history().recent().clear(); // peers would refuse them again
         long writes = 0;
         for (ObjectEntry<?, ?, ?> entry : List.copyOf(state.objects().all())) {
-            writes += correct(entry, latest);
+            writes += correct(entry, latest, this::isMine);
         }
         return writes;
     }
@@ -144,13 +155,13 @@ public final class ClockCorrection implements Upkeep {
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(
-            ObjectEntry<T, D, C> entry, HybridTimestamp latest) {
+            ObjectEntry<T, D, C> entry, HybridTimestamp latest, Predicate<ReplicaId> authors) {
         long writes = 0;
         int most = MAX_WRITES_OF_AN_EVENT;
         while (entry.hold(
-                crdt -> crdt instanceof CausalCrdt<?, ?> causal && FutureWrites.exist(causal, latest, this::isMine))) {
+                crdt -> crdt instanceof CausalCrdt<?, ?> causal && FutureWrites.exist(causal, latest, authors))) {
             try {
-                writes += correct(entry, latest, most);
+                writes += correct(entry, latest, authors, most);
             } catch (LimitExceededException tooLarge) { // nothing was changed
                 if (most == 1) {
                     throw tooLarge;
@@ -162,14 +173,14 @@ public final class ClockCorrection implements Upkeep {
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> long correct(
-            ObjectEntry<T, D, C> entry, HybridTimestamp latest, int most) {
+            ObjectEntry<T, D, C> entry, HybridTimestamp latest, Predicate<ReplicaId> authors, int most) {
         List<Integer> writes = new ArrayList<>();
         updates.update(
                 lookup.begin(),
                 draft -> draft.update(
                         entry.name(),
                         entry.type(),
-                        crdt -> writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, this::isMine))));
+                        crdt -> writes.add(FutureWrites.retime((CausalCrdt<?, ?>) crdt, latest, most, authors))));
         return writes.get(0);
     }
 }

@@ -71,6 +71,10 @@ public final class UnreadableObjects {
         this.types = types;
     }
 
+    public KnownTypes types() {
+        return types;
+    }
+
     /** Returns the object of a row. A new one is not yet part of the replica. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
         return entryOf(row, state.objects().find(row.name()).orElse(null));

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.UnreadableObjects;
+import org.crdt4j.replica.upload.PushJoin;
+import org.crdt4j.replica.upload.UploadCheck;
+import org.crdt4j.replica.upload.Uploads;
+import org.crdt4j.replica.write.ReplicaLock;
+
+/**
+ * What crdt-spaces needs to keep the changes of a replica in a shared log, and to take them from clients that it does not trust. The replica
+ * must have no storage. Thread-safe.
+ */
+@InternalApi
+public final class ReplicaLog {
+
+    private static final int JOINED_BYTES = 1 << 20;
+    private static final int LEAST_PART_BYTES = 1 << 10;
+
+    private final ReplicaState state;
+    private final ReplicaLock lock;
+    private final UnreadableObjects unreadable;
+    private final Function<byte[], Reaction> reception;
+    private final Uploads uploads;
+
+    ReplicaLog(
+            ReplicaState state,
+            ReplicaLock lock,
+            UnreadableObjects unreadable,
+            Function<byte[], Reaction> reception,
+            Uploads uploads) {
+        this.state = state;
+        this.lock = lock;
+        this.unreadable = unreadable;
+        this.reception = reception;
+        this.uploads = uploads;
+    }
+
+    /** Returns the log of a replica. It has no state, and need not be kept. */
+    public static ReplicaLog of(Replica replica) {
+        return replica.log();
+    }
+
+    /**
+     * Joins each run of consecutive pushes of one origin into one push. Takes no lock, and uses only the codec and the types of the replica.
+     *
+     * @param messages any messages; no peer may depend on a part of a run
+     * @return messages with the same effect, without the states in between
+     */
+    public List<byte[]> join(List<byte[]> messages) {
+        if (messages.size() < 2) {
+            return messages;
+        }
+        List<byte[]> joined = new ArrayList<>();
+        List<Message.AnyPush> run = new ArrayList<>();
+        for (byte[] bytes : messages) {
+            if (decode(bytes) instanceof Message.AnyPush push) {
+                run.add(push);
+            } else {
+                moveJoined(run, joined);
+                joined.add(bytes);
+            }
+        }
+        moveJoined(run, joined);
+        return joined;
+    }
+
+    private void moveJoined(List<Message.AnyPush> run, List<byte[]> target) {
+        int most = Math.min(JOINED_BYTES, state.codec().limits().maxMessageBytes());
+        for (Message.AnyPush push : new PushJoin(state.codec(), unreadable.types()).join(run, most)) {
+            target.add(state.codec().encode(MessageFormat.INSTANCE, push));
+        }
+        run.clear();
+    }
+
+    private Message decode(byte[] message) {
+        return state.codec().decode(MessageFormat.INSTANCE, message);
+    }
+
+    /** Returns the sorted names of the application's objects in some messages. Takes no lock, and decodes no content. */
+    public Set<String> objectsIn(List<byte[]> messages) {
+        Set<String> names = new TreeSet<>();
+        for (byte[] bytes : messages) {
+            rowsIn(decode(bytes)).forEach(row -> names.add(row.name()));
+        }
+        names.removeIf(ObjectNames::isInternal);
+        return names;
+    }
+
+    private static List<Message.Row> rowsIn(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return rows.rows();
+        } else if (message instanceof Message.RangeRows range) {
+            return range.rows();
+        } else if (message instanceof Message.Piece piece) {
+            return List.of(piece.row());
+        }
+        return PushJoin.pushesIn(message).stream()
+                .flatMap(push -> push.parts().stream())
+                .map(Message.Part::row)
+                .toList();
+    }
+
+    /**
+     * Receives trusted messages, such as those of a log, whatever their timestamps are: a wrong clock must not keep data from being loaded.
+     *
+     * @throws CrdtException if a message or an object in it is refused; the replica then lacks changes, and should be discarded
+     */
+    public void replay(List<byte[]> messages) {
+        lock.changing(() -> receive(messages), true);
+    }
+
+    private List<byte[]> receive(List<byte[]> messages) {
+        state.settings().clock().acceptingAnyTime(() -> {
+            for (byte[] message : messages) {
+                List<Refusal> refusals = reception.apply(message).refusals();
+                if (!refusals.isEmpty()) {
+                    throw refusals.get(0).reason();
+                }
+            }
+        });
+        return messages;
+    }
+
+    /**
+     * Returns what a server lacks, for its {@link #receiveWhole}. These are the changes as they were made if they are still known. Otherwise they
+     * are made of the present state, and a transaction may then be spread over several parts.
+     *
+     * <p>This may make events: it gives the present time to unsent writes from the future, and numbers the parts of a large state. So send
+     * the parts only once all events so far are stored. The replica should have an endless retention, since it forgets the removals of an object
+     * that it drops.
+     *
+     * @param seen the version of the server
+     * @param maxBytes the size of a part, at least 1,024. It is exceeded only by what cannot be divided: one value, the names of the removed
+     *     elements of a sequence, or the state of an operation-based object
+     * @param stored supplies the messages of the replica's own log, oldest first, or none; called under the lock, and only if the recent
+     *     changes in memory do not suffice
+     * @return the parts, to be received in this order; each is an upload of its own. Empty if there is nothing to send
+     */
+    public List<byte[]> upload(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
+        if (maxBytes < LEAST_PART_BYTES) {
+            throw new IllegalArgumentException("a part needs at least " + LEAST_PART_BYTES + " bytes: " + maxBytes);
+        }
+        return lock.changing(() -> uploads.since(state.received().complete(seen), maxBytes, stored));
+    }
+
+    /** Like the other form, for a replica whose own log is not at hand. */
+    public List<byte[]> upload(VersionVector seen, int maxBytes) {
+        return upload(seen, maxBytes, List::of);
+    }
+
+    /**
+     * Applies an upload completely, or refuses it before anything has changed. Nothing of it is left waiting. Events that are here already are
+     * skipped.
+     *
+     * @param messages parts that {@link #upload} has returned
+     * @param mayWrite whether the sender may write as a replica; called under the lock, also for uploads that are then refused
+     * @return the messages to append to the log; empty if nothing was new
+     * @throws org.crdt4j.error.DuplicateReplicaException if it writes as another replica
+     * @throws org.crdt4j.error.IncompatibleTypeException if it has a type or a class that is not registered here
+     * @throws org.crdt4j.error.LimitExceededException if it exceeds the limits of the codec, or has a time that is too far ahead
+     * @throws CrdtException if it is damaged, has anything but changes of the application's objects, or needs events that are not here
+     */
+    public List<byte[]> receiveWhole(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+        Objects.requireNonNull(mayWrite, "mayWrite");
+        return lock.changing(() -> receive(checked(messages, mayWrite)), true);
+    }
+
+    private List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+        try {
+            return new UploadCheck(state, unreadable, mayWrite).accepted(messages);
+        } catch (CrdtException refusal) {
+            state.counters().refused(refusal);
+            throw refusal;
+        }
+    }
+}

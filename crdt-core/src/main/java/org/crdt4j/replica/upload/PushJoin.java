@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.error.IncompatibleTypeException;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.Stamps;
+import org.crdt4j.replica.unreadable.KnownTypes;
+
+/** Joins consecutive pushes of one origin into one push, which has only their combined effect. Thread-safe. */
+public final class PushJoin {
+
+    /* what a message needs for each part besides its name, type and content */
+    private static final int PART_BYTES = 48;
+
+    private final Codec codec;
+    private final KnownTypes types;
+
+    public PushJoin(Codec codec, KnownTypes types) {
+        this.codec = codec.plain();
+        this.types = types;
+    }
+
+    /** Returns the pushes that a message consists of; none if it is of another kind. */
+    public static List<Message.AnyPush> pushesIn(Message message) {
+        if (message instanceof Message.Events events) {
+            return events.events();
+        }
+        return message instanceof Message.AnyPush push ? List.of(push) : List.of();
+    }
+
+    /** Returns the push with some parts, which ends with the latest of them. */
+    static Message.AnyPush push(ReplicaId origin, long first, List<Message.Part> parts) {
+        long last = parts.stream().mapToLong(Message.Part::last).max().orElseThrow();
+        return push(origin, first, last, parts);
+    }
+
+    static Message.AnyPush push(ReplicaId origin, long first, long last, List<Message.Part> parts) {
+        Message.Part only = parts.get(0);
+        return parts.size() == 1
+                ? new Message.Push(origin, first, last, only.previous(), only.row())
+                : new Message.AtomicPush(origin, first, last, List.copyOf(parts));
+    }
+
+    /** Returns an upper bound for the encoded size of a push. */
+    static long sizeOf(Message.AnyPush push) {
+        long bytes = PART_BYTES;
+        for (Message.Part part : push.parts()) {
+            Message.Row row = part.row();
+            bytes += PART_BYTES + 3L * row.name().length() + row.type().length() + row.content().length;
+        }
+        return bytes;
+    }
+
+    /**
+     * Joins each run of pushes.
+     *
+     * @param maxBytes the size from which a run ends
+     * @return pushes with the same effect, in the same order
+     */
+    public List<Message.AnyPush> join(List<Message.AnyPush> pushes, int maxBytes) {
+        List<Message.AnyPush> joined = new ArrayList<>();
+        Run run = new Run();
+        for (Message.AnyPush push : pushes) {
+            if (!run.pushes.isEmpty() && (!run.goesOnWith(push) || run.bytes + sizeOf(push) > maxBytes)) {
+                joined.addAll(run.joined());
+                run = new Run();
+            }
+            run.add(push);
+        }
+        joined.addAll(run.joined());
+        return joined;
+    }
+
+    /** Consecutive pushes of one origin. */
+    private final class Run {
+
+        final List<Message.AnyPush> pushes = new ArrayList<>();
+        private final Map<String, List<Message.Part>> byName = new LinkedHashMap<>();
+        long bytes;
+
+        /* a stamp is about one push, and a push has one part for each name */
+        boolean goesOnWith(Message.AnyPush push) {
+            Message.AnyPush before = pushes.get(pushes.size() - 1);
+            return push.origin().equals(before.origin())
+                    && push.first() == before.last() + 1
+                    && Stamps.tagOf(push) == Stamps.UNKNOWN
+                    && Stamps.tagOf(before) == Stamps.UNKNOWN
+                    && push.parts().stream().allMatch(part -> hasSameType(part.row()));
+        }
+
+        private boolean hasSameType(Message.Row row) {
+            List<Message.Part> earlier = byName.get(row.name());
+            return earlier == null || earlier.get(0).row().type().equals(row.type());
+        }
+
+        void add(Message.AnyPush push) {
+            pushes.add(push);
+            bytes += sizeOf(push);
+            for (Message.Part part : push.parts()) {
+                byName.computeIfAbsent(part.row().name(), name -> new ArrayList<>())
+                        .add(part);
+            }
+        }
+
+        List<Message.AnyPush> joined() {
+            if (pushes.size() < 2) {
+                return pushes;
+            }
+            Message.AnyPush start = pushes.get(0);
+            try {
+                List<Message.Part> parts = new ArrayList<>();
+                for (List<Message.Part> ofObject : byName.values()) {
+                    Message.Part earliest = ofObject.get(0);
+                    parts.add(new Message.Part(
+                            Math.min(earliest.previous(), start.first() - 1),
+                            ofObject.get(ofObject.size() - 1).last(),
+                            ofObject.size() == 1
+                                    ? earliest.row()
+                                    : row(types.find(earliest.row().type()), ofObject)));
+                }
+                return List.of(push(start.origin(), start.first(), parts));
+            } catch (IncompatibleTypeException | LimitExceededException notJoinable) {
+                return pushes; // a type or class is missing here, or the join has too many items
+            }
+        }
+    }
+
+    /* joins in pairs, so that many small changes do not take quadratic time */
+    private <D extends Delta<D>> Message.Row row(CrdtType<?, D, ?> type, List<Message.Part> parts) {
+        D joined = joined(type, parts);
+        return Message.Row.ofDelta(parts.get(0).row().name(), type, codec.encode(type.format(), joined));
+    }
+
+    private <D extends Delta<D>> D joined(CrdtType<?, D, ?> type, List<Message.Part> parts) {
+        if (parts.size() == 1) {
+            return codec.decode(type.format(), parts.get(0).row().content());
+        }
+        int middle = parts.size() / 2;
+        return joined(type, parts.subList(0, middle)).join(joined(type, parts.subList(middle, parts.size())));
+    }
+}

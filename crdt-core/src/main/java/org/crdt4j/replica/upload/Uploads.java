@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.upload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.CausalType;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.unreadable.KnownTypes;
+import org.crdt4j.replica.write.Updates;
+
+/** Creates the messages with which a client brings a server up to its own state. Guarded by the replica's lock. */
+public final class Uploads {
+
+    private final ReplicaState state;
+    private final KnownTypes types;
+    private final Updates updates;
+    private final TimeCorrection correction;
+
+    /** Gives the present time to the writes of some replicas on some objects, if their time is too late. */
+    @FunctionalInterface
+    public interface TimeCorrection {
+        void correct(List<ObjectEntry<?, ?, ?>> objects, Predicate<ReplicaId> authors);
+    }
+
+    public Uploads(ReplicaState state, KnownTypes types, Updates updates, TimeCorrection correction) {
+        this.state = state;
+        this.types = types;
+        this.updates = updates;
+        this.correction = correction;
+    }
+
+    /**
+     * Returns what a server lacks, in parts.
+     *
+     * @param seen the complete version of the server
+     * @param stored supplies earlier messages of this replica, in the order in which they were applied
+     */
+    public List<byte[]> since(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
+        CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
+        if (missing.isEmpty()) {
+            return List.of();
+        }
+        List<Message.AnyPush> pushes = state.history().recent().find(missing);
+        if (pushes.isEmpty()) {
+            pushes = storedPushes(stored.get(), seen);
+        }
+        if (!pushes.isEmpty() && pushes.stream().allMatch(push -> isAcceptable(push, maxBytes))) {
+            return messages(new PushJoin(state.codec(), types).join(pushes, maxBytes), maxBytes);
+        }
+        correction.correct(state.history().index().since(seen), author -> missing.max(author) > 0);
+        return messages(new StatePushes(state, updates, seen, maxBytes).all(), maxBytes);
+    }
+
+    /* returns none unless they are all that is missing */
+    private List<Message.AnyPush> storedPushes(List<byte[]> stored, VersionVector seen) {
+        MutableCausalContext reached = new MutableCausalContext(CausalContext.of(seen));
+        List<Message.AnyPush> pushes = new ArrayList<>();
+        for (byte[] message : stored) {
+            for (Message.AnyPush push : PushJoin.pushesIn(state.codec().decode(MessageFormat.INSTANCE, message))) {
+                long known = reached.contiguous(push.origin());
+                if (push.first() <= known + 1 && known < push.last()) {
+                    reached.fill(push.origin(), push.last());
+                    pushes.add(push);
+                }
+            }
+        }
+        return reached.vector().covers(state.version()) ? pushes : List.of();
+    }
+
+    private boolean isAcceptable(Message.AnyPush push, int maxBytes) {
+        return PushJoin.sizeOf(push) <= maxBytes && push.parts().stream().allMatch(part -> isAcceptable(part.row()));
+    }
+
+    /* operations keep their times, so their state would be no better */
+    private boolean isAcceptable(Message.Row row) {
+        CrdtType<?, ?, ?> type = types.find(row.type());
+        if (ObjectNames.isInternal(row.name()) || !(type instanceof CausalType<?, ?, ?>)) {
+            return !ObjectNames.isInternal(row.name());
+        }
+        HybridTimestamp latest = state.codec()
+                .decode(type.format(), row.content(), HybridTimestamp.MAX)
+                .latestTimestamp();
+        return latest.compareTo(state.settings().clock().latestAcceptable()) <= 0;
+    }
+
+    private List<byte[]> messages(List<Message.AnyPush> pushes, int maxBytes) {
+        List<byte[]> messages = new ArrayList<>();
+        int from = 0;
+        long bytes = 0;
+        for (int index = 0; index < pushes.size(); index++) {
+            long size = PushJoin.sizeOf(pushes.get(index));
+            if (index > from && bytes + size > maxBytes) {
+                messages.add(message(pushes.subList(from, index), state.codec()));
+                from = index;
+                bytes = 0;
+            }
+            bytes += size;
+        }
+        if (!pushes.isEmpty()) {
+            messages.add(message(pushes.subList(from, pushes.size()), state.codec()));
+        }
+        return messages;
+    }
+
+    /** Encodes pushes as one message. It is not compressed, so that its size limits what it costs to decode. */
+    static byte[] message(List<Message.AnyPush> pushes, Codec codec) {
+        Message message = pushes.size() == 1 ? pushes.get(0) : new Message.Events(List.copyOf(pushes));
+        return codec.plain().encode(MessageFormat.INSTANCE, message);
+    }
+}

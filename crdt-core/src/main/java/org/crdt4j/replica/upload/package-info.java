@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Prepares changes for a log that several processes share, and for a server that does not trust their sender. {@code ReplicaLog} calls it.
+ *
+ * <ul>
+ *   <li>{@code PushJoin} makes one push of several.
+ *   <li>{@code Uploads} creates what a client sends: the pushes as they were made, or else those of {@code StatePushes}.
+ *   <li>{@code UploadCheck} and {@code ContentCheck} refuse an upload before anything of it is applied.
+ * </ul>
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>An upload has only pushes. Rows claim versions, and pieces wait in memory, so neither is accepted.
+ *   <li>An upload continues the version of the server without a gap, and depends on nothing else. So nothing of it waits.
+ *   <li>An event number belongs to one object. The change index relies on that to find what a peer lacks.
+ * </ul>
+ */
+@NullMarked
+package org.crdt4j.replica.upload;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.house.Scale;
+import org.crdt4j.op.OpAddWinsSet;
+import org.crdt4j.op.OperationObject;
+import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.set.GrowOnlySet;
+import org.junit.jupiter.api.Test;
+
+/** What an honest client sends gets through, whatever it still knows of its events. */
+class UploadTest {
+
+    private static final int PART = 1 << 10;
+    private static final int LARGE = 1 << 20;
+
+    private final AtomicLong deviceAhead = new AtomicLong();
+    private final Replica server = open(1, () -> 0);
+    private final Replica client = open(2, deviceAhead::get);
+    private final List<byte[]> serverLog = new ArrayList<>();
+
+    private static Replica open(int id, LongSupplier ahead) {
+        return Replica.builder("r" + id)
+                .id(ReplicaId.of(id))
+                .time(() -> Instant.ofEpochMilli(1_700_000_000_000L + ahead.getAsLong()))
+                .open();
+    }
+
+    /* has the state of a replica, and none of its pushes */
+    private Replica reloaded(Replica replica, int id) {
+        Replica loaded = open(id, deviceAhead::get);
+        List<byte[]> snapshot = new ArrayList<>();
+        replica.messagesSince(VersionVector.empty()).forEachRemaining(snapshot::add);
+        ReplicaLog.of(loaded).replay(snapshot);
+        return loaded;
+    }
+
+    private Replica resumed(Replica replica) {
+        Replica loaded = reloaded(replica, 99);
+        assertTrue(loaded.succession().resume(replica.id(), 1));
+        return loaded;
+    }
+
+    private static void send(List<byte[]> parts, Replica to, Predicate<ReplicaId> mayWrite, List<byte[]> log) {
+        for (byte[] part : parts) {
+            log.addAll(ReplicaLog.of(to).receiveWhole(List.of(part), mayWrite));
+            assertTrue(to.state().isSettled());
+            assertTrue(to.state().history().early().isEmpty());
+        }
+    }
+
+    private List<byte[]> upload(Replica from, int maxBytes) {
+        List<byte[]> parts = ReplicaLog.of(from).upload(server.version(), maxBytes);
+        send(parts, server, from.id()::equals, serverLog);
+        return parts;
+    }
+
+    private static void download(Replica from, Replica to) {
+        ReplicaLog.of(to).replay(from.deltasSince(to.version()));
+    }
+
+    @Test
+    void joinedPushes_haveTheSameEffect_andNameTheirObjects() {
+        for (int seed = 0; seed < Scale.of(20); seed++) {
+            Replica writer = open(3, () -> 0);
+            Replica reader = open(4, () -> 0);
+            List<byte[]> pushes = new ArrayList<>();
+            writer.onPush(pushes::add);
+            Random random = new Random(seed);
+            for (int round = 0; round < 5; round++) {
+                RandomEdits.make(writer, random, 40);
+                List<byte[]> joined = ReplicaLog.of(writer).join(pushes);
+                assertEquals(1, joined.size(), "seed " + seed);
+                assertEquals(
+                        ReplicaLog.of(reader).objectsIn(pushes),
+                        ReplicaLog.of(reader).objectsIn(joined));
+                assertFalse(ReplicaLog.of(reader).objectsIn(joined).isEmpty());
+                ReplicaLog.of(reader).replay(joined);
+                pushes.clear();
+                assertEquals(RandomEdits.values(writer), RandomEdits.values(reader), "seed " + seed);
+                assertEquals(writer.version(), reader.version());
+                reader.checkInvariants();
+            }
+        }
+    }
+
+    @Test
+    void join_keepsPushesApartThatDoNotFollowEachOther() {
+        List<byte[]> pushes = new ArrayList<>();
+        client.onPush(pushes::add);
+        server.onPush(pushes::add);
+        client.text("t").append("a");
+        server.text("t").append("b");
+        client.text("t").append("c");
+        client.text("t").append("d");
+        client.text("t").append("e");
+        pushes.remove(3);
+
+        assertArrayEquals(pushes.toArray(), ReplicaLog.of(client).join(pushes).toArray());
+    }
+
+    @Test
+    void keystrokeInALongText_isShort_alsoAfterAReload() {
+        Random random = new Random(1);
+        client.text("paper").append("x".repeat(20_000));
+        for (int cuts = 0; cuts < 2_000; cuts++) {
+            int at = random.nextInt(15_000);
+            client.text("paper").delete(at, at + 1);
+        }
+        upload(client, LARGE);
+        Replica reloaded = resumed(client);
+        List<byte[]> stored = new ArrayList<>();
+        reloaded.onPush(stored::add);
+        reloaded.text("paper").insert(9_000, "y");
+
+        assertShort(ReplicaLog.of(resumed(reloaded)).upload(server.version(), LARGE, () -> stored));
+        assertShort(upload(reloaded, LARGE));
+        assertEquals(List.of(), upload(reloaded, LARGE));
+    }
+
+    private static void assertShort(List<byte[]> parts) {
+        assertEquals(1, parts.size());
+        assertTrue(parts.get(0).length < 60, parts.get(0).length + " bytes");
+    }
+
+    @Test
+    void uploadsThatBreakOffAndReloads_loseNothing() {
+        for (int seed = 0; seed < Scale.of(25); seed++) {
+            Random random = new Random(seed);
+            Replica hub = open(1, () -> 0);
+            List<byte[]> log = new ArrayList<>();
+            Replica[] devices = {open(2, () -> 0), open(3, () -> 0)};
+            List<List<byte[]>> stored = List.of(new ArrayList<>(), new ArrayList<>());
+            devices[0].onPush(stored.get(0)::add);
+            devices[1].onPush(stored.get(1)::add);
+            for (int round = 0; round < 14; round++) {
+                int index = round % 2;
+                boolean isEnd = round >= 10;
+                RandomEdits.make(devices[index], random, isEnd ? 0 : random.nextInt(80));
+                devices[index].growOnlySet("grown").add(round);
+                if (random.nextBoolean()) {
+                    devices[index] = resumed(devices[index]);
+                    devices[index].onPush(stored.get(index)::add);
+                }
+                Replica device = devices[index];
+                int most = random.nextBoolean() ? PART : LARGE;
+                List<byte[]> parts = ReplicaLog.of(device)
+                        .upload(hub.version(), most, () -> random.nextBoolean() ? stored.get(index) : List.of());
+                assertTrue(parts.stream().allMatch(part -> part.length <= Math.max(most, 4 * PART)), "seed " + seed);
+                send(
+                        parts.subList(0, isEnd ? parts.size() : random.nextInt(parts.size() + 1)),
+                        hub,
+                        device.id()::equals,
+                        log);
+                download(hub, device);
+            }
+            download(hub, devices[0]);
+            Replica other = open(5, () -> 0);
+            ReplicaLog.of(other).replay(log);
+            for (Replica each : List.of(devices[0], devices[1], other)) {
+                assertEquals(RandomEdits.values(hub), RandomEdits.values(each), "seed " + seed);
+                assertEquals(hub.version(), each.version(), "seed " + seed);
+                each.checkInvariants();
+            }
+            hub.checkInvariants();
+        }
+    }
+
+    @Test
+    void serverThatHasLostEvents_getsThoseOfAllWritersBack() {
+        for (int seed = 0; seed < Scale.of(20); seed++) {
+            Random random = new Random(seed);
+            Replica[] writers = {open(7, () -> 0), open(2, () -> 0), open(4, () -> 0)};
+            Replica restored = null;
+            for (int round = 0; round < 9; round++) {
+                download(writers[(round + 2) % 3], writers[round % 3]);
+                RandomEdits.make(writers[round % 3], random, 30);
+                restored = round == 2 ? reloaded(writers[2], 1) : restored;
+            }
+            Replica device = resumed(writers[2]);
+            List<byte[]> parts = ReplicaLog.of(device).upload(restored.version(), seed % 2 == 0 ? PART : LARGE);
+            send(parts, restored, any -> true, new ArrayList<>());
+
+            assertEquals(RandomEdits.values(device), RandomEdits.values(restored), "seed " + seed);
+            assertEquals(device.version(), restored.version());
+            restored.checkInvariants();
+        }
+    }
+
+    @Test
+    void singleEventsThatAreLargerThanAPart_areDivided() {
+        List<String> words =
+                IntStream.range(0, 3_000).mapToObj(n -> "word " + n).toList();
+        client.<String>set("set").addAll(words);
+        upload(client, LARGE);
+        client.object("set", AddWinsSet.<String>type())
+                .update(set -> IntStream.range(0, 1_500).forEach(n -> set.remove("word " + 2 * n)));
+        client.object("grown", GrowOnlySet.<String>type()).update(set -> words.forEach(set::add));
+        client.text("text").append("😀 é".repeat(3_000));
+
+        List<byte[]> parts = upload(client, PART);
+        assertTrue(parts.size() > 30);
+        assertTrue(parts.stream().allMatch(part -> part.length <= PART));
+        assertEquals(RandomEdits.values(client), RandomEdits.values(server));
+    }
+
+    @Test
+    void operations_getThrough_asPushesAndAsAState() {
+        var type = OperationObject.of(OpAddWinsSet.<String>type());
+        client.object("ops", type).update(object -> object.update(set -> set.add("a")));
+        client.object("ops", type).update(object -> object.update(set -> set.add("b")));
+        upload(client, PART);
+        client.object("ops", type).update(object -> object.update(set -> set.remove("a")));
+        upload(resumed(client), PART);
+
+        assertEquals(Map.of("ops", Set.of("b")), RandomEdits.values(server));
+    }
+
+    @Test
+    void writesOfADeviceWhoseClockWasAhead_areKept_andDoNotWinLater() {
+        deviceAhead.set(Duration.ofDays(2).toMillis());
+        client.<String, String>map("map").put("key", "of the device");
+        client.<String>movableList("items").add("milk");
+        client.richText("rich").append("bold");
+        client.richText("rich").mark(0, 4, "bold", true);
+        client.<String>causalLog("log").append("entry");
+        assertTrue(assertThrows(LimitExceededException.class, () -> upload(client, PART))
+                .isAboutClocks());
+
+        deviceAhead.set(0);
+        Replica restarted = reloaded(client, 3); // under another identity
+        send(ReplicaLog.of(restarted).upload(server.version(), PART), server, id -> true, serverLog);
+        assertEquals(RandomEdits.values(restarted), RandomEdits.values(server));
+        assertEquals(4, RandomEdits.values(server).size());
+        assertEquals(
+                Optional.of("of the device"), server.<String, String>map("map").get("key"));
+
+        Replica later = open(4, () -> 1_000);
+        later.<String, String>map("map").put("key", "a second later");
+        upload(later, PART);
+        assertEquals(
+                Optional.of("a second later"), server.<String, String>map("map").get("key"));
+    }
+
+    @Test
+    void eventsOnObjectsOfTheLibrary_areLeftOut() {
+        client.counter("n").increment();
+        client.succession().handOver(ReplicaId.of(8));
+        client.counter("n").increment();
+
+        send(ReplicaLog.of(client).upload(server.version(), PART), server, id -> true, serverLog);
+
+        assertEquals(2, server.counter("n").value());
+        assertEquals(1, server.state().objects().size());
+        assertEquals(List.of(), ReplicaLog.of(client).upload(server.version(), PART));
+    }
+}
