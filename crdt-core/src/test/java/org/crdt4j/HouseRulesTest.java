@@ -84,7 +84,7 @@ final class HouseRulesTest {
             "Refusal",
             "SnapshotWriter",
             "Storage",
-            "Subscription",
+            "Subscription", "TypeConflict",
             "CollectedSnapshot",
             "NoStorage");
 

@@ -62,11 +62,11 @@ final class LiveObjects implements ObjectAccess {
         if (replicaLock.isInside()) {
             return read(object, type, query);
         }
-        ObjectEntry<?, ?, ?> entry = objects.get(object);
-        if (entry == null) {
+        ObjectEntry<?, ?, ?> entry = objects.get(object, type.name());
+        if (entry == null && objects.get(object) == null) {
             return query.apply(objects.prepare(object, type).crdt());
         }
-        return entry.isReadable() ? entry.as(type).ask(query, visibility) : read(object, type, query);
+        return entry != null && entry.isReadable() ? entry.as(type).ask(query, visibility) : read(object, type, query);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.replica.unreadable.TypeConflicts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Reception reception;
     private final RefusedHere refusedHere;
     private final RefusedByPeers refusedByPeers;
-    private final UnreadableObjects unreadable;
+    private final UnreadableObjects unreadable; private final TypeConflicts conflicts;
     private final UnconfirmedEvents unconfirmed;
     private final Explanations explanations;
     private final Succession succession;
@@ -130,7 +131,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         listeners = newListeners();
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
-        unreadable = new UnreadableObjects(name, state, types);
+        unreadable = new UnreadableObjects(name, state, types); conflicts = new TypeConflicts(name, state, replicaLock.calls);
 
         /* changes of the application */
         ObjectLookup lookup =
@@ -144,8 +145,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
-        upkeep = Upkeep.inOrder(clock, retention, retirement, retirement.handover(), rights, journal);
-        Upkeep ofWrites = Upkeep.inOrder(clock, journal);
+        upkeep = Upkeep.inOrder(clock, retention, retirement, retirement.handover(), rights, conflicts, journal);
+        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
@@ -192,7 +193,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private void restore(Storage storage, Assemblies assemblies) {
         ReplicaId before = new Recovery(state, synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
-        retirement.opened(before, isGone);
+        retirement.opened(before, isGone); conflicts.check();
     }
 
     /**
@@ -515,6 +516,24 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         synchronized (lock) {
             return unreadable.refusals();
         }
+    }
+
+    /** {@return the names that replicas have created with different types, sorted; replicas with the same events return the same} */
+    public List<TypeConflict> typeConflicts() {
+        synchronized (lock) {
+            return conflicts.all();
+        }
+    }
+
+    /**
+     * Calls a listener with each {@linkplain #typeConflicts conflict of types}: first the present ones, then each new one. Conflicts are also
+     * logged, and counted in {@link ReplicaStats#refused}.
+     *
+     * @param listener receives the conflicts; called outside of any lock
+     */
+    public Subscription onTypeConflict(Consumer<? super TypeConflict> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return replicaLock.changing(() -> conflicts.add(listener));
     }
 
     /** {@return the threads that call the listeners, and whether they keep up} */

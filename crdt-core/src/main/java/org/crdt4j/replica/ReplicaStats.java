@@ -24,7 +24,7 @@ import org.crdt4j.replica.store.UnencodableObjects;
  * @param collected empty objects that it has dropped
  * @param refused refused messages and rows, and objects that could not be sent or stored completely, by exception name;
  * {@code StorageFailure} is counted once if the storage has failed, see {@link #hasStorageFailed}; {@code RefusedByPeer} counts
- * the reports of {@link Replica#onRefusedByPeer}
+ * the reports of {@link Replica#onRefusedByPeer}, and {@code TypeConflict} those of {@link Replica#onTypeConflict}
  * @param listenerFailures listener calls that threw an exception
  * @param pendingOperations received operations that cannot be applied yet because others are missing
  * @param missingOperations those missing operations; if this does not return to 0, something is lost
@@ -99,7 +99,8 @@ public record ReplicaStats(
         if (counters.get(Metric.REFUSED_BY_PEERS) > 0) {
             all.put("RefusedByPeer", counters.get(Metric.REFUSED_BY_PEERS));
         }
-        if (hasStorageFailed) {
+        if (counters.get(Metric.TYPE_CONFLICTS) > 0) { all.put("TypeConflict", counters.get(Metric.TYPE_CONFLICTS)); }
+ if (hasStorageFailed) {
             all.put(STORAGE_FAILURE, 1L);
         }
         return Map.copyOf(all);

@@ -119,17 +119,6 @@ class RefusedWritesTest {
     }
 
     @Test
-    void objectOfAnotherType_isReportedAsIncompatible_toBothWriters() {
-        List<Refusal> toldServer = new ArrayList<>();
-        server.onRefusedByPeer(toldServer::add);
-        server.counter("stock").increment();
-        client.set("stock").add("tea");
-        exchange();
-        assertInstanceOf(IncompatibleTypeException.class, told.get(0).reason());
-        assertInstanceOf(IncompatibleTypeException.class, toldServer.get(0).reason());
-    }
-
-    @Test
     void otherWriters_areNeitherToldNorDelayed() {
         client.register("title").assign("hello");
         Replica right = Replica.builder("right").time(() -> START).open();

@@ -188,25 +188,6 @@ class ReplicaTest {
     }
 
     @Test
-    void peersObjectOfAnotherType_isRefusedAndTheRestGoesOn() {
-        eu.set("x").add("a");
-        eu.set("y").add("b");
-        us.counter("x").increment(7);
-        Talk.deliver(eu, us, eu.digest());
-        assertEquals(7, us.counter("x").value());
-        assertEquals(Set.of("b"), us.set("y").snapshot());
-        assertEquals(0, us.version().get(eu.id()), "nobody may believe that all of it came");
-        assertTrue(us.stats().refused().get(IncompatibleTypeException.class.getSimpleName()) > 0);
-        List<Refusal> refusals = new ArrayList<>();
-        eu.deltasSince(us.version())
-                .forEach(message -> refusals.addAll(us.receive(message).refusals()));
-        assertEquals(List.of("x"), refusals.stream().map(Refusal::object).toList());
-        assertTrue(refusals.get(0).reason().getMessage().contains("give one of them another name"));
-        byte[] push = Talk.push(eu, replica -> replica.set("x").add("c"));
-        assertThrows(IncompatibleTypeException.class, () -> us.receive(push));
-    }
-
-    @Test
     void unknownType_isKept() {
         Message.Row row = new Message.Row("x", "made-up", VersionVector.empty(), CausalContext.empty(), new byte[] {1});
         byte[] push = Talk.encode(new Message.Push(eu.id(), 1, 1, 0, row));

@@ -116,11 +116,11 @@ public final class RefusedHere {
 
     /* returns the events that are not reflected on an object */
     private VersionVector missing(String object, VersionVector events) {
-        ObjectEntry<?, ?, ?> entry = state.objects().get(object);
+        List<ObjectEntry<?, ?, ?>> entries = state.objects().named(object);
         Map<ReplicaId, Long> missing = new HashMap<>();
         events.forEach((writer, event) -> {
             if (!state.received().covers(writer, event)
-                    && (entry == null || !entry.clock().covers(writer, event))) {
+                    && entries.stream().noneMatch(entry -> entry.clock().covers(writer, event))) {
                 missing.put(writer, event);
             }
         });

@@ -59,20 +59,17 @@ public final class UnconfirmedEvents {
     /**
      * An object before its first change.
      *
-     * @param entry the object
      * @param event this replica's last event on it
      * @param content its content, from which a counter splits its total; null if it was too large or is not needed
      */
-    private record Before(
-            ObjectEntry<?, ?, ?> entry,
-            long event,
+    private record Before(long event,
             @Nullable Object content) {}
 
     private final ReplicaState state;
     private final Journal journal;
 
     /* by the first event of each opening, the objects that it has changed */
-    private final NavigableMap<Long, Map<String, Before>> changed = new TreeMap<>();
+    private final NavigableMap<Long, Map<ObjectEntry<?, ?, ?>, Before>> changed = new TreeMap<>();
 
     private BooleanSupplier isPushing = () -> false;
     private long firstOfThisOpening;
@@ -140,15 +137,15 @@ public final class UnconfirmedEvents {
     private void beforeChange(ObjectEntry<?, ?, ?> entry) {
         long applied = state.received().contiguous(state.id());
         boolean isLocal = state.identity().isUpdating() || state.identity().lastEvent() > applied;
-        Map<String, Before> ofOpening = changed.lastEntry().getValue();
-        Before known = ofOpening.get(entry.name());
+        Map<ObjectEntry<?, ?, ?>, Before> ofOpening = changed.lastEntry().getValue();
+        
         if (isLocal && applied < firstOfThisOpening && ofOpening.isEmpty() && isSent(firstOfThisOpening)) {
             note(SENT, firstOfThisOpening);
         } else if (isLocal && applied < firstOfThisOpening && isPushing.getAsBoolean()) {
             noteSent(true);
         }
-        if ((isLocal || isReplaying) && (known == null || known.entry != entry)) {
-            ofOpening.put(entry.name(), new Before(entry, entry.clock().contiguous(state.id()), earlierContent(entry)));
+        if ((isLocal || isReplaying) && !ofOpening.containsKey(entry)) {
+            ofOpening.put(entry, new Before( entry.clock().contiguous(state.id()), earlierContent(entry)));
             if (++objects > MAX_OBJECTS) {
                 end();
             }
@@ -342,8 +339,8 @@ public final class UnconfirmedEvents {
     /* The record of an event may be missing: a snapshot or the pieces of a large update can have it. */
     private Before earliest(ObjectEntry<?, ?, ?> entry, long first) {
         return changed.tailMap(first).values().stream()
-                .map(ofOpening -> ofOpening.get(entry.name()))
-                .filter(before -> before != null && before.entry == entry && before.event < first)
+                .map(ofOpening -> ofOpening.get(entry))
+                .filter(before -> before != null &&  before.event < first)
                 .findFirst()
                 .orElseThrow(() -> stuck(first, "'" + entry.name() + "'"));
     }

@@ -60,7 +60,8 @@ public final class Checkpoint {
     private final Deque<Pieces> pieces = new ArrayDeque<>();
     private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LargePart large;
-    private String next = "";
+    /* the object that was written last */
+ private String lastName = ""; private @Nullable String lastType;
     private int objects;
     private boolean complete;
     private boolean lacksValues;
@@ -106,7 +107,7 @@ public final class Checkpoint {
     List<byte[]> next() {
         long full = portion.size() + Math.max(state.settings().batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
-                state.objects().between(next, "").iterator();
+                state.objects().between(lastName, "").iterator();
         while (large != null || !pieces.isEmpty() || entries.hasNext()) {
             LargePart awaited = large;
             if (portion.size() >= full || (awaited != null && !awaited.isDone())) {
@@ -119,17 +120,25 @@ public final class Checkpoint {
             } else if (!pieces.isEmpty()) {
                 beginPieces(pieces.getFirst(), full - portion.size());
             } else {
-                ObjectEntry<?, ?, ?> entry = entries.next();
-                next = entry.name() + '\u0000';
-                if (entry instanceof UnreadableEntry unreadable) {
-                    put(unreadable);
-                } else {
-                    put(entry);
-                }
+                putIfNext(entries.next());
             }
         }
         putEnd();
         return taken();
+    }
+
+    /* a portion may end between two objects of one name */
+    private void putIfNext(ObjectEntry<?, ?, ?> entry) {
+        if (lastType != null && entry.name().equals(lastName) && entry.type().name().compareTo(lastType) <= 0) {
+            return;
+        }
+        lastName = entry.name();
+        lastType = entry.type().name();
+        if (entry instanceof UnreadableEntry unreadable) {
+            put(unreadable);
+        } else {
+            put(entry);
+        }
     }
 
     private void beginPieces(Pieces row, long wantedBytes) {

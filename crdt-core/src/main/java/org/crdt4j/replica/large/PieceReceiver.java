@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.large;
 
+import java.util.List;
+import org.crdt4j.causality.CausalContext;
 import java.util.function.Consumer;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
@@ -43,12 +45,21 @@ public final class PieceReceiver {
             }
             if (assemblies.isComplete(piece.whole())) {
                 Message.Piece last = assemblies.last(piece.whole());
-                return join(last, header, store) ? last.closing() : null;
+                return join(last, header, store) ? placeOf(last) : null;
             }
         } catch (CrdtException refusal) {
             state.counters().refused(piece.row().name(), refusal);
         }
         return null;
+    }
+
+    /* The range of a scan also says that the sender has no other type under the name. If there is one here, the range gets a row that
+     * lists the object and adds nothing to it, so that it can be joined like any other. */
+    private @Nullable Message placeOf(Message.Piece last) {
+        Message.Row row = last.row();
+        return last.closing() instanceof Message.RangeRows part && state.objects().hasRivals(row.name())
+                ? new Message.RangeRows(part.range(), part.floor(), part.seen(), List.of(row.listing(CausalContext.of(row.clock()))))
+                : last.closing();
     }
 
     private boolean join(Message.Piece last, VersionVector header, Consumer<Message> store) {

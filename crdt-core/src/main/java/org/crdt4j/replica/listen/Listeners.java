@@ -38,7 +38,7 @@ public final class Listeners {
     private final Callbacks calls;
     private final Backlog backlog;
     private final CallbackQueue callbacks;
-    private final Map<String, Audience> byName = new HashMap<>();
+    private final Map<String, List<Audience>> byName = new HashMap<>();
     private final PrefixIndex<Recipient<ObjectChange<?>>> prefixed = new PrefixIndex<>();
     private final List<Pending> pending = new ArrayList<>();
     private boolean local;
@@ -164,9 +164,7 @@ public final class Listeners {
         CrdtType<?, ?, ?> type = interest.type();
         Stream<ObjectEntry<?, ?, ?>> entries = type == null
                 ? objects.startingWith(interest.name())
-                : objects
-                        .find(interest.name())
-                        .filter(entry -> entry.type().name().equals(type.name()))
+                : objects.find(interest.name(), type.name())
                         .stream();
         return entries.filter(ObjectEntry::isReadable)
                 .<ObjectImage<?, ?, ?>>map(backlog::imageOf)
@@ -175,20 +173,30 @@ public final class Listeners {
 
     public Subscription add(
             ObjectEntry<?, ?, ?> entry, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
-        String typeName = entry.type().name();
-        Audience audience = byName.get(entry.name());
-        if (audience != null && !audience.typeName.equals(typeName)) {
-            throw new IllegalArgumentException("'" + entry.name() + "' is listened to as a " + audience.typeName
-                    + ", not as a " + typeName + ": take another name");
+        if (!objects.contains(entry)) {
+            for (Audience other : byName.getOrDefault(entry.name(), List.of())) {
+                if (!entry.hasType(other.typeName)) {
+                    throw new IllegalArgumentException("'" + entry.name() + "' is listened to as a " + other.typeName
+                            + ", not as a " + entry.type().name() + ": take another name");
+                }
+            }
         }
+        return attach(entry, first, listener);
+    }
+
+    private Subscription attach(
+            ObjectEntry<?, ?, ?> entry, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
         settle(entry);
         Recipient<ObjectChange<Object>> recipient = new Recipient<>(listener, calls.failures);
         if (first != null) {
             callbacks.add(recipient.call(first, entry.hold(Crdt::value)));
         }
-        byName.computeIfAbsent(entry.name(), key -> new Audience(typeName, new ArrayList<>()))
-                .listeners
-                .add(recipient);
+        if (audienceOf(entry).isEmpty()) {
+            byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
+                    .add(new Audience(entry.type().name(), new ArrayList<>(List.of(recipient))));
+        } else {
+            audienceOf(entry).add(recipient);
+        }
         observe(entry);
         return () -> remove(entry.name(), recipient);
     }
@@ -220,11 +228,7 @@ public final class Listeners {
             return add(interest.name(), start, untyped(listener));
         }
         /* the object may be unreadable here, or of another type; the listener then waits for one that it can read */
-        return add(
-                objects.find(interest.name())
-                        .filter(entry ->
-                                entry.isReadable() && entry.type().name().equals(type.name()))
-                        .orElseGet(() -> objects.prepare(interest.name(), type)),
+        return attach(objects.find(interest.name(), type.name()).filter(ObjectEntry::isReadable).orElseGet(() -> objects.prepare(interest.name(), type)),
                 start,
                 listener);
     }
@@ -241,7 +245,7 @@ public final class Listeners {
             Map<String, Object> values = new TreeMap<>();
             objects.startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
-                    .forEach(entry -> values.put(entry.name(), entry.hold(Crdt::value)));
+                    .forEach(entry -> values.putIfAbsent(entry.name(), entry.hold(Crdt::value)));
             callbacks.add(added.call(first, Collections.unmodifiableMap(values)));
         }
         prefixed.add(prefix, added);
@@ -267,10 +271,12 @@ public final class Listeners {
     private void remove(String name, Recipient<ObjectChange<Object>> recipient) {
         recipient.leave();
         synchronized (lock) {
-            Audience rest = byName.get(name);
-            if (rest != null && rest.listeners.remove(recipient) && rest.listeners.isEmpty()) {
-                byName.remove(name);
-                objects.find(name).ifPresent(this::observe);
+            List<Audience> rest = byName.get(name);
+            if (rest != null && rest.removeIf(each -> each.listeners.remove(recipient) && each.listeners.isEmpty())) {
+                if (rest.isEmpty()) {
+                    byName.remove(name);
+                }
+                objects.named(name).forEach(this::observe);
             }
         }
     }
@@ -289,8 +295,13 @@ public final class Listeners {
     }
 
     private List<Recipient<ObjectChange<Object>>> audienceOf(ObjectEntry<?, ?, ?> entry) {
-        Audience audience = byName.get(entry.name());
-        return audience != null && audience.typeName.equals(entry.type().name()) ? audience.listeners : List.of();
+        List<Audience> audiences = byName.getOrDefault(entry.name(), List.of());
+        for (int index = 0; index < audiences.size(); index++) {
+            if (entry.hasType(audiences.get(index).typeName)) {
+                return audiences.get(index).listeners;
+            }
+        }
+        return List.of();
     }
 
     private void announce(ObjectEntry<?, ?, ?> entry, Object change) {

@@ -30,7 +30,17 @@ public final class Sinks<T> {
 
     /** Adds a sink that misses the items which are published while it is paused. */
     public Subscription add(Consumer<? super T> code, BooleanSupplier isPaused) {
+        return add(List.of(), code, isPaused);
+    }
+
+    /** Adds a sink that first receives some items. Callers hold the replica's lock. */
+    public Subscription addAfter(List<T> first, Consumer<? super T> code) {
+        return add(first, code, () -> false);
+    }
+
+    private Subscription add(List<T> first, Consumer<? super T> code, BooleanSupplier isPaused) {
         Sink<T> added = new Sink<>(new Recipient<>(code, calls.failures), calls.forSink(), isPaused);
+        first.forEach(item -> added.callbacks.add(added.recipient.call(item)));
         sinks.add(added);
         return () -> {
             added.recipient.leave();

@@ -89,10 +89,10 @@ public sealed interface Message {
             return new Row(name, type, clock, leftOut, content, newFloor);
         }
 
-        /** Returns the exception for a local object of another type. */
+        /** Returns the exception for an internal object that has another type here. */
         public IncompatibleTypeException incompatible(CrdtType<?, ?, ?> present) {
             return new IncompatibleTypeException("'" + name + "' is " + Article.with(present.name()) + " here, and "
-                    + Article.with(type) + " at the peer: give one of them another name");
+                    + Article.with(type) + " at the peer");
         }
 
         /** Returns the row of a push, whose content is a delta. */

@@ -43,7 +43,8 @@ final class Audit {
         ValueHash hash = new ValueHash(state.settings(), state.objects());
         String high = "";
         for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, "")) {
-            if (hash.work() >= ENOUGH) {
+            if (hash.work() >= ENOUGH && state.objects().get(entry.name()) == entry) { // rivals stay in one range
+
                 high = entry.name();
                 break;
             }

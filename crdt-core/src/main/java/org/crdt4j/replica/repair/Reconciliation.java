@@ -168,15 +168,15 @@ public final class Reconciliation implements Comparison {
     }
 
     private void compare(Message.RangeRows message, Draft draft, List<Divergence.Difference> differences) {
-        Set<String> listed = new HashSet<>();
+        Set<List<String>> listed = new HashSet<>();
         for (Message.Row row : message.rows()) {
-            listed.add(row.name());
+            listed.add(List.of(row.name(), row.type()));
             compare(row, draft, differences);
         }
         List<ObjectEntry<?, ?, ?>> unlisted = new ArrayList<>(
                 state.objects().between(message.range().low(), message.range().high()));
         for (ObjectEntry<?, ?, ?> entry : unlisted) {
-            if (entry.isUsed() && !listed.contains(entry.name())) {
+            if (entry.isUsed() && !listed.contains(List.of(entry.name(), entry.type().name()))) {
                 compare(entry, prepareTheirs(entry.name(), entry.type()), draft, differences);
             }
         }
@@ -184,7 +184,7 @@ public final class Reconciliation implements Comparison {
 
     private void compare(Message.Row row, Draft draft, List<Divergence.Difference> differences) {
         try {
-            ObjectEntry<?, ?, ?> mine = state.objects().find(row.name()).orElse(null);
+            ObjectEntry<?, ?, ?> mine = state.objects().of(row);
             if (mine == null) {
                 mine = state.objects().prepare(row.name(), types.apply(row.type()));
             }
@@ -200,9 +200,7 @@ public final class Reconciliation implements Comparison {
     /* returns the peer's state of the object */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> theirs(
             Message.Row row, CrdtType<T, D, C> type) {
-        if (!type.name().equals(row.type())) {
-            throw row.incompatible(type);
-        }
+        
         ObjectEntry<T, D, C> theirs = prepareTheirs(row.name(), type);
         Decoded<D> decoded =
                 theirs.decode(row, state.codec(), state.settings().clock().latestAcceptable());

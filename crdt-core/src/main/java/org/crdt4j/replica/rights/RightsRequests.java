@@ -249,7 +249,7 @@ public final class RightsRequests implements Upkeep {
     }
 
     private Optional<ObjectEntry<BoundedCounter, Rights, ValueChange<BigInteger>>> counter(String name) {
-        return objects.find(name)
+        return objects.find(name, BoundedCounter.type().name())
                 .filter(entry -> entry.type().equals(BoundedCounter.type()))
                 .map(entry -> entry.as(BoundedCounter.type()));
     }

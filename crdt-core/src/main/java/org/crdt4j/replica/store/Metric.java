@@ -21,6 +21,8 @@ public enum Metric {
     COLLECTED,
     /** Refusals of local changes that peers have reported. */
     REFUSED_BY_PEERS,
-    /** Changes of identity. */
+    /** Names that were found to have content of several types. */
+ TYPE_CONFLICTS,
+ /** Changes of identity. */
     IDENTITIES
 }

@@ -57,6 +57,9 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /* whether the replica holds this entry under its name; saves a lookup for each change */
     boolean isIndexed;
 
+    /* the next object with this name, in the order of the types' names; see ObjectStore */
+    volatile @Nullable ObjectEntry<?, ?, ?> rival;
+
     /* the part of the change index that has deferred this entry, null if none has */
     ChangeIndex.@Nullable OriginEvents deferredBy;
 
@@ -165,6 +168,10 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     public <U extends Crdt<E, B>, E extends Delta<E>, B> ObjectEntry<U, E, B> as(CrdtType<U, E, B> wanted) {
         checkType(wanted);
         return (ObjectEntry<U, E, B>) this;
+    }
+
+    public final boolean hasType(String typeName) {
+        return type.name().equals(typeName);
     }
 
     public final void checkType(CrdtType<?, ?, ?> wanted) {

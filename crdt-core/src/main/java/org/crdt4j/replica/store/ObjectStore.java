@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.crdt4j.replica.message.Message;
+import java.util.ArrayList;
+import java.util.TreeSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +22,14 @@ import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.op.OperationObject;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a replica, by name. Guarded by the replica's lock, except for {@link #get}, {@link #find} and {@link #prepare}. */
+/** The objects of a replica, by name. Guarded by the replica's lock, except for {@code get} and {@link #prepare}. */
 public final class ObjectStore {
 
-    /* two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
+    /* An object is identified by its name and its type. The application cannot create a second type under a name, but two replicas can
+     * each create one. These rivals are independent objects, so the protocol needs no agreement and loses nothing. The indexes have the
+     * first of them, which links to the others.
+     *
+     * There are two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
     private final NameTable byName = new NameTable();
     private final SortedObjects sorted = new SortedObjects();
 
@@ -36,6 +43,13 @@ public final class ObjectStore {
     private final Fingerprints fingerprints;
     private final Supplier<ReplicaContext> contexts;
     private long internalChanges;
+
+    /* the number of objects that are not the first of their name */
+    private int rivals;
+
+    /* the names with several objects that have changed since they were last taken; null if there are none */
+    private @Nullable Set<String> changedRivals;
+
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
 
     ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts) {
@@ -59,17 +73,79 @@ public final class ObjectStore {
         return ObjectEntry.of(name, type, contexts.get());
     }
 
-    /** Returns the object with a name, null if there is none. */
+    /** Returns the first object with a name, null if there is none. It may have rivals, unless it is internal. */
     @Nullable
     public ObjectEntry<?, ?, ?> get(String name) {
         return byName.get(name);
     }
 
-    public int size() {
-        return byName.size();
+    /** Returns the object with a name and a type, null if there is none. */
+    @Nullable
+    public ObjectEntry<?, ?, ?> get(String name, String typeName) {
+        ObjectEntry<?, ?, ?> entry = byName.get(name);
+        while (entry != null && !entry.hasType(typeName)) {
+            entry = entry.rival;
+        }
+        return entry;
     }
 
-    /** Returns all objects, sorted by name. */
+    /** Returns the object of a peer's row, null if there is none. Refuses a second type for an internal object. */
+    @Nullable
+    public ObjectEntry<?, ?, ?> of(Message.Row row) {
+        ObjectEntry<?, ?, ?> entry = get(row.name(), row.type());
+        ObjectEntry<?, ?, ?> other = entry == null ? get(row.name()) : null;
+        if (other != null && other.isInternal) {
+            throw row.incompatible(other.type());
+        }
+        return entry;
+    }
+
+    /** Returns all objects with a name, in the order of their types' names. Nearly always there is at most one. */
+    public List<ObjectEntry<?, ?, ?>> named(String name) {
+        List<ObjectEntry<?, ?, ?>> all = new ArrayList<>(1);
+        for (ObjectEntry<?, ?, ?> entry = byName.get(name); entry != null; entry = entry.rival) {
+            all.add(entry);
+        }
+        return all;
+    }
+
+    /** Returns those objects with a name that have visible content, or may have it because they cannot be read. */
+    public List<ObjectEntry<?, ?, ?>> withContent(String name) {
+        fingerprints.recount();
+        return named(name).stream()
+                .filter(entry -> entry.isReadable() ? entry.isVisible() : !entry.isEmpty())
+                .toList();
+    }
+
+    /** Whether there are objects of several types with a name. */
+    public boolean hasRivals(String name) {
+        ObjectEntry<?, ?, ?> first = rivals == 0 ? null : byName.get(name);
+        return first != null && first.rival != null;
+    }
+
+    public boolean hasChangedRivals() {
+        return changedRivals != null;
+    }
+
+    /** Returns the names with several objects that have changed since the previous call. */
+    public Set<String> takeChangedRivals() {
+        Set<String> taken = changedRivals;
+        changedRivals = null;
+        return taken == null ? Set.of() : taken;
+    }
+
+    private void noteIfRival(String name) {
+        if (hasRivals(name)) {
+            changedRivals = changedRivals == null ? new TreeSet<>() : changedRivals;
+            changedRivals.add(name);
+        }
+    }
+
+    public int size() {
+        return byName.size() + rivals;
+    }
+
+    /** Returns all objects, sorted by name and then by the name of the type. */
     public Collection<ObjectEntry<?, ?, ?>> all() {
         return between("", "");
     }
@@ -81,15 +157,19 @@ public final class ObjectStore {
 
     /** Returns the name a given number of positions after another, empty if there is none. */
     public String nameAfter(String name, int names) {
-        return between(name, "").stream()
-                .skip(names)
-                .map(ObjectEntry::name)
+        return between(name, "").stream().map(ObjectEntry::name).distinct().skip(names)
                 .findFirst()
                 .orElse("");
     }
 
+    /** Returns the object that stands for a name: of several, the first one with content. */
     public Optional<ObjectEntry<?, ?, ?>> find(String name) {
-        return Optional.ofNullable(get(name));
+        List<ObjectEntry<?, ?, ?>> shown = hasRivals(name) ? withContent(name) : List.of();
+        return Optional.ofNullable(shown.isEmpty() ? get(name) : shown.get(0));
+    }
+
+    public Optional<ObjectEntry<?, ?, ?>> find(String name, String typeName) {
+        return Optional.ofNullable(get(name, typeName));
     }
 
     public boolean contains(ObjectEntry<?, ?, ?> entry) {
@@ -126,7 +206,7 @@ public final class ObjectStore {
 
     /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
-        fingerprints.changed(entry);
+        fingerprints.changed(entry); noteIfRival(entry.name());
         if (entry.isInternal) {
             internalChanges++;
         }
@@ -149,14 +229,14 @@ public final class ObjectStore {
         return fingerprints;
     }
 
-    /** Adds an object, unless there is one with its name. */
+    /** Adds an object, unless there is one with its name and type. */
     void addIfNew(ObjectEntry<?, ?, ?> entry) {
-        if (!entry.isIndexed && get(entry.name()) == null) {
+        if (!entry.isIndexed && get(entry.name(), entry.type().name()) == null) {
             put(entry);
         }
     }
 
-    /** Replaces an object with another one of the same name. */
+    /** Replaces an object with another one of the same name and type. */
     void replace(ObjectEntry<?, ?, ?> before, ObjectEntry<?, ?, ?> after) {
         forget(before);
         fingerprints.forget(before);
@@ -165,32 +245,60 @@ public final class ObjectStore {
 
     void remove(ObjectEntry<?, ?, ?> entry) {
         forget(entry);
-        unindex(byName.remove(entry.name()));
-        sorted.remove(entry.name());
+        noteIfRival(entry.name());
+        relink(entry, false);
     }
 
-    /** Adds an object in place of any other with its name. */
+    /** Adds an object in place of any other with its name and type. */
     void put(ObjectEntry<?, ?, ?> entry) {
-        unindex(byName.put(entry));
+        relink(entry, true);
         entry.isIndexed = true;
-        sorted.put(entry);
         if (!entry.isReadable()) {
-            unreadable.put(entry.name(), entry);
+            unreadable.put(keyOf(entry), entry);
         }
         observe(entry);
+    }
+
+    /* Removes the object with the name and type of an entry, and may put the entry in its place. Readers of other objects go on finding them. */
+    private void relink(ObjectEntry<?, ?, ?> entry, boolean isAdded) {
+        String typeName = entry.type().name();
+        ObjectEntry<?, ?, ?> before = null;
+        ObjectEntry<?, ?, ?> next = byName.get(entry.name());
+        while (next != null && next.type().name().compareTo(typeName) < 0) {
+            before = next;
+            next = next.rival;
+        }
+        int size = size() + (isAdded ? 1 : 0);
+        if (next != null && next.hasType(typeName)) {
+            next.isIndexed = false;
+            next = next.rival;
+            size--;
+        }
+        if (isAdded) {
+            entry.rival = next;
+            next = entry;
+        }
+        if (before != null) {
+            before.rival = next;
+        } else if (next != null) {
+            byName.put(next);
+            sorted.put(next);
+        } else {
+            byName.remove(entry.name());
+            sorted.remove(entry.name());
+        }
+        rivals = size - byName.size();
+    }
+
+    private static String keyOf(ObjectEntry<?, ?, ?> entry) {
+        return entry.name() + '\0' + entry.type().name();
     }
 
     private void forget(ObjectEntry<?, ?, ?> entry) {
         empty.forget(entry);
         pending.remove(entry);
         if (!entry.isReadable()) {
-            unreadable.remove(entry.name());
-        }
-    }
-
-    private static void unindex(@Nullable ObjectEntry<?, ?, ?> entry) {
-        if (entry != null) {
-            entry.isIndexed = false;
+            unreadable.remove(keyOf(entry));
         }
     }
 

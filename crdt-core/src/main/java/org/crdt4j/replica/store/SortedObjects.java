@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.jspecify.annotations.Nullable;
 import java.util.AbstractCollection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,10 @@ import java.util.Spliterators;
 import java.util.TreeMap;
 import org.crdt4j.internal.BinarySearch;
 
-/** Objects in the order of their names, at about 7 bytes each; a tree of all would take 40. Not thread-safe. */
+/**
+ * Objects in the order of their names, at about 7 bytes each; a tree of all would take 40. It holds the first object of each name, and
+ * its views add the rivals. Not thread-safe.
+ */
 final class SortedObjects {
 
     static final int LONGEST = 128;
@@ -97,6 +101,7 @@ final class SortedObjects {
         private List<ObjectEntry<?, ?, ?>> run = List.of();
         private int index;
         private int editsSeen = edits - 1;
+ private @Nullable ObjectEntry<?, ?, ?> rival;
 
         Cursor(String low, String high) {
             this.from = low;
@@ -112,7 +117,7 @@ final class SortedObjects {
         }
 
         @Override
-        public boolean hasNext() {
+        public boolean hasNext() { if (rival != null) { return true; }
             if (editsSeen != edits) {
                 seek();
             }
@@ -129,7 +134,7 @@ final class SortedObjects {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            ObjectEntry<?, ?, ?> entry = run.get(index++);
+            ObjectEntry<?, ?, ?> entry = rival != null ? rival : run.get(index++); rival = entry.rival;
             from = entry.name();
             isFromIncluded = false;
             return entry;

@@ -6,7 +6,8 @@
  * class that needs only a few parts is given those:
  *
  * <ul>
- *   <li>{@code ObjectStore} has an {@code ObjectEntry} for each name: the live object and its clock. A {@code DottedEntry} has a
+ *   <li>{@code ObjectStore} has an {@code ObjectEntry} for each name, or one for each type if replicas
+ *       have created the name with several: the live object and its clock. A {@code DottedEntry} has a
  *       causal type, a {@code DotlessEntry} any other.
  *   <li>{@code Received} has the numbers of all applied events, and so the version; the floor, which covers the events of dropped
  *       objects; and the {@code Retirements}, by which a version is shortened.

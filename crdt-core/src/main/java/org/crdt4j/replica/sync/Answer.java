@@ -33,33 +33,37 @@ abstract class Answer implements Iterator<byte[]> {
     private boolean finished;
     private boolean hasSentRows;
 
-    /* the pieces of a snapshot of a large object; they are sent before all other messages, and created without the lock */
-    private @Nullable PieceStream apart;
+    /* the pieces of snapshots of large objects; they are sent before all other messages, and created without the lock */
+    private final Deque<PieceStream> apart = new ArrayDeque<>(1);
 
     Answer(Replies replies) {
         this.replies = replies;
         this.state = replies.state;
     }
 
-    /* returns null if the pieces of a large object are next */
+    /* returns null if there is nothing to send but the pieces of a large object, which go first */
     abstract @Nullable Message make();
 
     final void sendFirst(PieceStream messages) {
-        apart = messages;
+        apart.add(messages);
     }
 
     void withhold(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
         state.objects().withheld().add(entry, failure);
     }
 
+    
+
     /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
-        ready.addAll(messages.missingAt(
-                peerSaw,
+        List<Message> missing = messages.missingAt(peerSaw,
                 unfinished,
                 state.identity()::nextAnswer,
-                event -> UnreadableObjects.alone(event, state.objects())));
+                event -> UnreadableObjects.alone(event, state.objects()));
+        /* an empty range would say the same of the other types under the name */
+        boolean hasRivals = state.objects().hasRivals(messages.name());
+        missing.stream().filter(message -> !(hasRivals && message instanceof Message.RangeRows)).forEach(ready::add);
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {
@@ -73,11 +77,11 @@ abstract class Answer implements Iterator<byte[]> {
             piece = large.next();
             byte[] encoded = replies.encode(piece);
             if (!large.hasNext()) {
-                apart = null;
+                apart.remove(large);
             }
             return encoded;
         } catch (RuntimeException failure) { // a failing application value must not block the other objects
-            apart = null;
+            apart.remove(large);
             synchronized (replies.lock) {
                 withhold(large.entry(), failure);
             }
@@ -87,7 +91,7 @@ abstract class Answer implements Iterator<byte[]> {
     }
 
     private byte @Nullable [] makeNext() {
-        PieceStream large = apart;
+        PieceStream large = apart.peek();
         if (large != null) {
             return makeOf(large);
         }
@@ -143,7 +147,7 @@ abstract class Answer implements Iterator<byte[]> {
                 ready.add(made);
             }
         }
-        return ready.poll();
+        return apart.isEmpty() ? ready.poll() : null;
     }
 
     final void finish() {
@@ -152,7 +156,7 @@ abstract class Answer implements Iterator<byte[]> {
 
     @Override
     public final boolean hasNext() {
-        return apart != null || !finished || !ready.isEmpty();
+        return !apart.isEmpty() || !finished || !ready.isEmpty();
     }
 
     @Override

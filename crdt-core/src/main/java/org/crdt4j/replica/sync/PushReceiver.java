@@ -162,7 +162,7 @@ final class PushReceiver {
         Set<ObjectEntry<?, ?, ?>> repeated = new LinkedHashSet<>();
         for (Message.AnyPush event : events.events()) {
             for (Message.Part part : event.parts()) {
-                ObjectEntry<?, ?, ?> entry = state.objects().get(part.row().name());
+                ObjectEntry<?, ?, ?> entry = state.objects().get(part.row().name(), part.row().type());
                 if (entry != null
                         && entry.operations().isPresent()
                         && !names.add(entry.name())
@@ -268,7 +268,7 @@ final class PushReceiver {
                                 .rules()
                                 .isMissing(
                                         part.previous(),
-                                        known(state.objects().get(part.row().name()), push.origin())));
+                                        known(state.objects().get(part.row().name(), part.row().type()), push.origin())));
     }
 
     /** Replays a stored event. */
@@ -324,7 +324,7 @@ final class PushReceiver {
     }
 
     private @Nullable Part decodeIfNew(Message.Part part, Message.AnyPush event, Supplier<HybridTimestamp> notAfter) {
-        ObjectEntry<?, ?, ?> present = state.objects().get(part.row().name());
+        ObjectEntry<?, ?, ?> present = state.objects().of(part.row());
         return part.last() > known(present, event.origin())
                 ? decode(unreadable.entryOf(part.row(), present), part, event, notAfter)
                 : null;

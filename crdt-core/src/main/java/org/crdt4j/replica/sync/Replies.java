@@ -332,12 +332,12 @@ public final class Replies {
             String next = null;
             for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
                 KeptMessages events = eventsOf(entry);
-                if ((batch.isFull() && !batch.contains(entry)) || (events != null && !low.equals(entry.name()))) {
+                boolean hasRivals = state.objects().hasRivals(entry.name());
+ if ((batch.isFull() && !batch.contains(entry)) || ((events != null || hasRivals) && !low.equals(entry.name()))) {
                     next = entry.name();
                     break;
                 }
-                if (events != null) {
-                    return events(entry, events, batch);
+                if (hasRivals) { return lacksStamp() ? onlyStamp() : rivals(entry.name(), batch); } else if (events != null) { return events(entry, events, batch);
                 }
                 if (range.isComparison() && entry.isUsed()) {
                     batch.add(entry);
@@ -356,11 +356,36 @@ public final class Replies {
                 }
             }
             batch.noteSent();
-            Message.Range part = part(next);
-            /* objects with events beyond the version cannot be compared: no peer is in that state */
-            boolean isComparable = !range.isComparison() || state.isSettled();
-            VersionVector seen = isComparable ? state.version() : VersionVector.empty();
-            return new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links());
+            return new Message.RangeRows(part(next), state.received().floor(), seen(), batch.rows(), batch.links());
+        }
+
+        /* objects with events beyond the version cannot be compared: no peer is in that state */
+        private VersionVector seen() {
+            return !range.isComparison() || state.isSettled() ? state.version() : VersionVector.empty();
+        }
+
+        /* No range lies between the objects of one name, so one message lists them all. Large ones go ahead of it. If one cannot be sent,
+         * the range is left out. */
+        private @Nullable Message rivals(String name, RowBatch batch) {
+            Message.Range part = part(name + '\0');
+            List<ObjectEntry<?, ?, ?>> rivals = state.objects().named(name);
+            rivals.forEach(batch::add);
+            VersionVector seen = seen();
+            boolean isWhole = true;
+            for (ObjectEntry<?, ?, ?> entry : rivals) {
+                KeptMessages events = eventsOf(entry);
+                if (events != null) {
+                    seen = seen.meet(events.gone());
+                }
+                if (batch.large().contains(entry) && capabilities.contains(Capability.PIECES)) {
+                    sendFirst(apart(entry, VersionVector.empty(), state.version(), () -> null));
+                    batch.addReceipt(entry);
+                } else if (batch.lacks(entry)) {
+                    withhold(entry, batch.failed().getOrDefault(entry, UnencodableObjects.tooLarge(entry)));
+                    isWhole = false;
+                }
+            }
+            return isWhole ? new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links()) : null;
         }
 
         /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */

@@ -153,7 +153,7 @@ public final class RowBatch {
                 groups.split(unit.names());
                 break;
             }
-            state.objects().find(name).ifPresent(this::bringAlong);
+            state.objects().named(name).forEach(this::bringAlong);
         }
     }
 
@@ -162,8 +162,11 @@ public final class RowBatch {
         if (!groups.contains(entry)) {
             add(entry);
         } else if (!contains(entry)) {
-            receipts.put(entry, above(entry, entry.receipt(state.codec())));
-        }
+            addReceipt(entry); } }
+
+    /** Lists an object that the peer gets by other messages. The peer accepts this batch only if these have arrived. */
+    void addReceipt(ObjectEntry<?, ?, ?> entry) {
+        receipts.put(entry, above(entry, entry.receipt(state.codec())));
     }
 
     /** Records that the groups of this batch are sent. */

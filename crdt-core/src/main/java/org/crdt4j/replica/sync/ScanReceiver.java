@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,14 +83,17 @@ final class ScanReceiver {
         }
     }
 
+    /* If only another type is listed under a name, the sender has dropped the object, and its floor covers what it has removed. Its version
+     * proves less: 0.1.0 and 0.2.0 keep one type, and take a late push of the other one for a duplicate. */
     private void joinAbsence(Message.RangeRows message) {
-        Set<String> listed = new HashSet<>();
-        message.rows().forEach(row -> listed.add(row.name()));
+        Map<String, List<String>> listed = new HashMap<>();
+        message.rows().forEach(row -> listed.computeIfAbsent(row.name(), name -> new ArrayList<>(1)).add(row.type()));
         for (ObjectEntry<?, ?, ?> entry :
                 state.objects().between(message.range().low(), message.range().high())) {
-            if (!listed.contains(entry.name())) {
+            List<String> types = listed.getOrDefault(entry.name(), List.of());
+            if (!types.contains(entry.type().name())) {
                 state.visibility().close(entry);
-                if (entry.joinAbsence(message.seen())) {
+                if (entry.joinAbsence(types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
                     state.received().emptiedBy(message.seen());
                     entry.raiseFloor(message.floor()); // it covers the removal, and travels with the object
                     state.changed(entry);

@@ -40,7 +40,7 @@ public final class KeptMessages {
         return new Message.RangeRows(range, VersionVector.empty(), seen, List.of());
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

@@ -77,15 +77,13 @@ public final class UnreadableObjects {
 
     /** Returns the object of a row. A new one is not yet part of the replica. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row) {
-        return entryOf(row, state.objects().find(row.name()).orElse(null));
+        return entryOf(row, state.objects().of(row));
     }
 
-    /** The same, for a caller that has already looked up the name. */
+    /** The same, for a caller that has already looked for it. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row, @Nullable ObjectEntry<?, ?, ?> present) {
         if (present != null) {
-            if (!present.type().name().equals(row.type())) {
-                throw row.incompatible(present.type());
-            }
+            
             return present;
         }
         CrdtType<?, ?, ?> type = types.get(row.type());
@@ -98,7 +96,7 @@ public final class UnreadableObjects {
     public static Message.AnyPush alone(Message.AnyPush event, ObjectStore objects) {
         List<Message.Part> parts = event.parts().stream()
                 .map(part -> {
-                    long previous = objects.get(part.row().name()) instanceof UnreadableEntry entry
+                    long previous = objects.get(part.row().name(), part.row().type()) instanceof UnreadableEntry entry
                             ? entry.messages().previous(event, part)
                             : part.previous();
                     return new Message.Part(previous, part.last(), part.row());
@@ -245,7 +243,7 @@ public final class UnreadableObjects {
 
     /** Restores a stored message of an unreadable object. */
     public void restore(Kept stored) {
-        ObjectEntry<?, ?, ?> present = state.objects().find(stored.name()).orElse(null);
+        ObjectEntry<?, ?, ?> present = state.objects().get(stored.name(), stored.type());
         UnreadableEntry entry = present instanceof UnreadableEntry kept
                 ? kept
                 : prepare(stored.name(), stored.type(), new MutableCausalContext(), types.unknown(stored.type()));
@@ -277,7 +275,7 @@ public final class UnreadableObjects {
     public ObjectEntry<?, ?, ?> read(ObjectEntry<?, ?, ?> entry) {
         if (entry instanceof UnreadableEntry unreadable) {
             readAgain(unreadable);
-            return state.objects().find(entry.name()).orElse(entry);
+            return state.objects().find(entry.name(), entry.type().name()).orElse(entry);
         }
         return entry;
     }

@@ -151,26 +151,34 @@ public final class Draft {
     public <T extends Crdt<D, C>, D extends Delta<D>, C> @Nullable ObjectEntry<T, D, C> find(
             String object, CrdtType<T, D, C> type) {
         Change<?, ?, ?> change = changes.get(object);
-        if (change == null) {
-            return null;
-        }
-        return change.copy.as(type);
+        return change == null || isRival(change, type) ? null : change.copy.as(type);
     }
 
+    private boolean isRival(Change<?, ?, ?> change, CrdtType<?, ?, ?> type) {
+        return !change.entry.hasType(type.name()) && entries.exists(change.entry.name(), type);
+    }
+
+    /* An event has one part for each name; peers refuse any other. */
     @SuppressWarnings("unchecked")
     private <T extends Crdt<D, C>, D extends Delta<D>, C> Change<T, D, C> change(
             String object, CrdtType<T, D, C> type) {
         checkGoingOn();
         Change<?, ?, ?> present = changes.get(object);
-        if (present != null) {
-            present.entry.as(type);
-            return (Change<T, D, C>) present;
+        if (present == null) {
+            return begin(entries.entry(object, type));
+        } else if (isRival(present, type)) {
+            throw new IllegalArgumentException("'" + object + "' has several types, and one update can change only one of them:"
+                    + " change them one after the other");
         }
-        ObjectEntry<T, D, C> entry = entries.entry(object, type);
+        present.entry.as(type);
+        return (Change<T, D, C>) present;
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> Change<T, D, C> begin(ObjectEntry<T, D, C> entry) {
         ObjectEntry<T, D, C> copy =
                 entry instanceof DotlessEntry<T, D, C> dotless ? dotless.borrowCopy(settings.codec()) : entry.copy();
         Change<T, D, C> change = new Change<>(entry, copy);
-        changes.put(object, change);
+        changes.put(entry.name(), change);
         return change;
     }
 
@@ -191,11 +199,16 @@ public final class Draft {
         }
     }
 
-    /** Merges the content of an object at a diverged peer. Returns whether it differed. */
+    /** Merges the content of an object at a diverged peer. Returns whether it differed. Of several types under one name, the first
+ * that differs is merged; the others are left to the next comparison. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean unite(ObjectEntry<T, D, C> theirs) {
         boolean[] differs = new boolean[1];
         mutating(() -> {
-            Change<T, D, C> change = change(theirs.name(), theirs.type());
+            Change<?, ?, ?> other = changes.get(theirs.name());
+            if (other != null && !other.isUnchanged()) {
+                return;
+            }
+            Change<T, D, C> change = begin(entries.entryOrRival(theirs.name(), theirs.type()));
             D delta = change.copy.unite(theirs);
             change.deltas.add(delta);
             differs[0] = !delta.isBottom();

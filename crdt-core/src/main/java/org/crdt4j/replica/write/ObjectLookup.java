@@ -34,16 +34,28 @@ public final class ObjectLookup {
         this.unreadable = unreadable;
     }
 
-    /** Returns an object. One that does not exist yet is prepared, and added with its first event. */
+    /** Returns an object. One that does not exist yet is prepared, and added with its first event; its name must not have another type. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entry(
             String object, CrdtType<T, D, C> type) {
-        ObjectEntry<?, ?, ?> present = objects.get(object);
+        if (!exists(object, type)) {
+            objects.find(object).ifPresent(other -> other.checkType(type));
+        }
+        return entryOrRival(object, type);
+    }
+
+    /** Like {@link #entry}, for an object that a peer has created, perhaps beside one of another type. */
+    <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entryOrRival(String object, CrdtType<T, D, C> type) {
+        ObjectEntry<?, ?, ?> present = objects.get(object, type.name());
         if (present == null) {
             ObjectEntry<T, D, C> entry = objects.prepare(object, type);
             objects.observe(entry);
             return entry;
         }
         return unreadable.read(present).as(type);
+    }
+
+    boolean exists(String object, CrdtType<?, ?, ?> type) {
+        return objects.get(object, type.name()) != null;
     }
 
     /** Records a type that is used. Returns whether objects may have become readable. Needs no lock. */
