@@ -84,7 +84,8 @@ final class HouseRulesTest {
             "Refusal",
             "SnapshotWriter",
             "Storage",
-            "Subscription", "TypeConflict",
+            "Subscription",
+            "TypeConflict",
             "CollectedSnapshot",
             "NoStorage");
 

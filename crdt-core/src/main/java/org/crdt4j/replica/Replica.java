@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.unreadable.TypeConflicts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -52,6 +51,7 @@ import org.crdt4j.replica.sync.Introductions;
 import org.crdt4j.replica.sync.Replies;
 import org.crdt4j.replica.sync.Synchronizer;
 import org.crdt4j.replica.unreadable.KnownTypes;
+import org.crdt4j.replica.unreadable.TypeConflicts;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.upload.Uploads;
@@ -107,7 +107,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Reception reception;
     private final RefusedHere refusedHere;
     private final RefusedByPeers refusedByPeers;
-    private final UnreadableObjects unreadable; private final TypeConflicts conflicts;
+    private final UnreadableObjects unreadable;
+    private final TypeConflicts conflicts;
     private final UnconfirmedEvents unconfirmed;
     private final Explanations explanations;
     private final Succession succession;
@@ -131,7 +132,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         listeners = newListeners();
         replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
-        unreadable = new UnreadableObjects(name, state, types); conflicts = new TypeConflicts(name, state, replicaLock.calls);
+        unreadable = new UnreadableObjects(name, state, types);
+        conflicts = new TypeConflicts(name, state, replicaLock.calls);
 
         /* changes of the application */
         ObjectLookup lookup =
@@ -193,7 +195,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private void restore(Storage storage, Assemblies assemblies) {
         ReplicaId before = new Recovery(state, synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
-        retirement.opened(before, isGone); conflicts.check();
+        retirement.opened(before, isGone);
+        conflicts.check();
     }
 
     /**

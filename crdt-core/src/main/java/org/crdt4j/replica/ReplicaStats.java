@@ -99,8 +99,10 @@ public record ReplicaStats(
         if (counters.get(Metric.REFUSED_BY_PEERS) > 0) {
             all.put("RefusedByPeer", counters.get(Metric.REFUSED_BY_PEERS));
         }
-        if (counters.get(Metric.TYPE_CONFLICTS) > 0) { all.put("TypeConflict", counters.get(Metric.TYPE_CONFLICTS)); }
- if (hasStorageFailed) {
+        if (counters.get(Metric.TYPE_CONFLICTS) > 0) {
+            all.put("TypeConflict", counters.get(Metric.TYPE_CONFLICTS));
+        }
+        if (hasStorageFailed) {
             all.put(STORAGE_FAILURE, 1L);
         }
         return Map.copyOf(all);

@@ -16,7 +16,6 @@ import java.util.Optional;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.released.AnyReplica;
 import org.crdt4j.released.ReleasedVersion;

@@ -22,7 +22,6 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.DuplicateReplicaException;
-import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.replica.message.Message;

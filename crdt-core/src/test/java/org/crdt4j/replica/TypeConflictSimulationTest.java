@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.store.SyncRules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.crdt4j.house.Scale;
+import org.crdt4j.replica.store.SyncRules;
 import org.junit.jupiter.api.Test;
 
 /** Replicas create a few names with three types, while messages are lost, objects are dropped and replicas restart. */
@@ -33,6 +33,7 @@ final class TypeConflictSimulationTest {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Letter(int from, int to, byte[] message) {}
 
     private static final class Run {
@@ -50,16 +51,22 @@ final class TypeConflictSimulationTest {
         }
 
         /* the last replica may come back as a program that lacks a type */
-        private void open(int index) { open(index, index == replicas.length - 1 && random.nextBoolean()); }
+        private void open(int index) {
+            open(index, index == replicas.length - 1 && random.nextBoolean());
+        }
 
         private void open(int index, boolean lacksType) {
             SyncRules rules = new SyncRules() {
                 @Override
-                public boolean hasType(String name) { return !(lacksType && name.equals(TYPES.get(0))); }
+                public boolean hasType(String name) {
+                    return !(lacksType && name.equals(TYPES.get(0)));
+                }
             };
             replicas[index] = SmallMessages.of(Replica.builder("r" + index))
                     .random(random)
-                    .retention(Duration.ZERO).rules(rules).storage(storages.get(index))
+                    .retention(Duration.ZERO)
+                    .rules(rules)
+                    .storage(storages.get(index))
                     .open();
             replicas[index].onPush(push -> send(index, push));
         }
@@ -73,7 +80,11 @@ final class TypeConflictSimulationTest {
                 step(random.nextInt(replicas.length), random.nextInt(20));
             }
             Talk.among(replicas);
- replicas[replicas.length - 1].close(); open(replicas.length - 1, false); Talk.among(replicas); Replica newcomer = SmallMessages.of(Replica.builder("new")).random(random).open();
+            replicas[replicas.length - 1].close();
+            open(replicas.length - 1, false);
+            Talk.among(replicas);
+            Replica newcomer =
+                    SmallMessages.of(Replica.builder("new")).random(random).open();
             Talk.among(replicas[0], newcomer);
             check(newcomer);
             List.of(replicas).forEach(this::check);
@@ -81,7 +92,10 @@ final class TypeConflictSimulationTest {
 
         private void step(int index, int choice) {
             if (choice < 6) {
-                write(replicas[index], NAMES.get(random.nextInt(NAMES.size())), TYPES.get(random.nextInt(TYPES.size())));
+                write(
+                        replicas[index],
+                        NAMES.get(random.nextInt(NAMES.size())),
+                        TYPES.get(random.nextInt(TYPES.size())));
             } else if (choice < 9) {
                 send(index, replicas[index].digest());
             } else if (choice == 9) {
@@ -98,12 +112,14 @@ final class TypeConflictSimulationTest {
 
         private void deliver(Letter letter) {
             if (random.nextInt(8) > 0) {
-                Talk.replies(replicas[letter.to], letter.message).forEach(reply -> underWay.add(new Letter(letter.to, letter.from, reply)));
+                Talk.replies(replicas[letter.to], letter.message)
+                        .forEach(reply -> underWay.add(new Letter(letter.to, letter.from, reply)));
             }
         }
 
         private static boolean isOfAnotherType(Replica replica, String name, String type) {
-            return replica.state().objects().get(name) != null && replica.state().objects().get(name, type) == null;
+            return replica.state().objects().get(name) != null
+                    && replica.state().objects().get(name, type) == null;
         }
 
         private static SetHandle<Integer> handle(Replica replica, String name, String type) {
@@ -116,7 +132,11 @@ final class TypeConflictSimulationTest {
 
         /* twenty elements make a row that travels in pieces */
         private void write(Replica replica, String name, String type) {
-            if (isOfAnotherType(replica, name, type) || !replica.state().settings().rules().hasType(type) || !replica.unreadable().isEmpty()) { return; }
+            if (isOfAnotherType(replica, name, type)
+                    || !replica.state().settings().rules().hasType(type)
+                    || !replica.unreadable().isEmpty()) {
+                return;
+            }
             Set<Integer> model = expected.computeIfAbsent(List.of(name, type), key -> new HashSet<>());
             SetHandle<Integer> set = handle(replica, name, type);
             if (type.equals(TYPES.get(0)) && random.nextBoolean()) {

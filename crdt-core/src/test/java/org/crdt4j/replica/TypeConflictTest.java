@@ -52,7 +52,8 @@ final class TypeConflictTest {
             assertBoth(replica);
             assertEquals(Set.of("cart", "other"), replica.names());
             assertEquals("add-wins-set", replica.explain("cart").orElseThrow().type());
-            assertThrows(IllegalArgumentException.class, () -> replica.text("cart").length());
+            assertThrows(
+                    IllegalArgumentException.class, () -> replica.text("cart").length());
         }
         eu.counter("cart").increment();
         us.<String>set("cart").add("tea");
@@ -86,20 +87,24 @@ final class TypeConflictTest {
 
     @Test
     void transaction_arrivesWhole_andReadsOneTypeWhileItChangesTheOther() {
-        eu.receive(Talk.push(builder("asia").open(), asia -> asia.update(tx -> {
-            tx.counter("cart").increment(2);
-            tx.counter("orders").increment();
-        })));
+        eu.receive(Talk.push(
+                builder("asia").open(),
+                asia -> asia.update(tx -> {
+                    tx.counter("cart").increment(2);
+                    tx.counter("orders").increment();
+                })));
         assertEquals(1, eu.counter("orders").value());
 
         eu.update(tx -> {
             tx.<String>set("cart").add("tea");
             tx.<String>set("cart").add(tx.counter("cart").value() + " things");
         });
-        assertThrows(IllegalArgumentException.class, () -> eu.update(tx -> {
-            tx.set("cart").clear();
-            tx.counter("cart").delete();
-        }));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> eu.update(tx -> {
+                    tx.set("cart").clear();
+                    tx.counter("cart").delete();
+                }));
         assertEquals(Set.of("milk", "tea", "2 things"), eu.set("cart").elements());
     }
 
@@ -134,7 +139,8 @@ final class TypeConflictTest {
         eu.set("big").delete();
         eu.<Integer, Integer>map("big").put(-1, -1);
         assertEquals(List.of(), eu.typeConflicts());
-        assertEquals("resettable-counter", eu.explain("cart").map(Explanation::type).orElseThrow());
+        assertEquals(
+                "resettable-counter", eu.explain("cart").map(Explanation::type).orElseThrow());
         Talk.among(eu, us);
         assertThrows(IllegalArgumentException.class, () -> eu.set("cart").size());
         Talk.among(eu, us, away);

@@ -62,8 +62,7 @@ public final class UnconfirmedEvents {
      * @param event this replica's last event on it
      * @param content its content, from which a counter splits its total; null if it was too large or is not needed
      */
-    private record Before(long event,
-            @Nullable Object content) {}
+    private record Before(long event, @Nullable Object content) {}
 
     private final ReplicaState state;
     private final Journal journal;
@@ -138,14 +137,14 @@ public final class UnconfirmedEvents {
         long applied = state.received().contiguous(state.id());
         boolean isLocal = state.identity().isUpdating() || state.identity().lastEvent() > applied;
         Map<ObjectEntry<?, ?, ?>, Before> ofOpening = changed.lastEntry().getValue();
-        
+
         if (isLocal && applied < firstOfThisOpening && ofOpening.isEmpty() && isSent(firstOfThisOpening)) {
             note(SENT, firstOfThisOpening);
         } else if (isLocal && applied < firstOfThisOpening && isPushing.getAsBoolean()) {
             noteSent(true);
         }
         if ((isLocal || isReplaying) && !ofOpening.containsKey(entry)) {
-            ofOpening.put(entry, new Before( entry.clock().contiguous(state.id()), earlierContent(entry)));
+            ofOpening.put(entry, new Before(entry.clock().contiguous(state.id()), earlierContent(entry)));
             if (++objects > MAX_OBJECTS) {
                 end();
             }
@@ -340,7 +339,7 @@ public final class UnconfirmedEvents {
     private Before earliest(ObjectEntry<?, ?, ?> entry, long first) {
         return changed.tailMap(first).values().stream()
                 .map(ofOpening -> ofOpening.get(entry))
-                .filter(before -> before != null &&  before.event < first)
+                .filter(before -> before != null && before.event < first)
                 .findFirst()
                 .orElseThrow(() -> stuck(first, "'" + entry.name() + "'"));
     }

@@ -61,7 +61,8 @@ public final class Checkpoint {
     private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LargePart large;
     /* the object that was written last */
- private String lastName = ""; private @Nullable String lastType;
+    private String lastName = "";
+    private @Nullable String lastType;
     private int objects;
     private boolean complete;
     private boolean lacksValues;
@@ -129,7 +130,9 @@ public final class Checkpoint {
 
     /* a portion may end between two objects of one name */
     private void putIfNext(ObjectEntry<?, ?, ?> entry) {
-        if (lastType != null && entry.name().equals(lastName) && entry.type().name().compareTo(lastType) <= 0) {
+        if (lastType != null
+                && entry.name().equals(lastName)
+                && entry.type().name().compareTo(lastType) <= 0) {
             return;
         }
         lastName = entry.name();

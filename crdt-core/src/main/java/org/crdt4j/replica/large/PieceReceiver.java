@@ -2,8 +2,8 @@
 package org.crdt4j.replica.large;
 
 import java.util.List;
-import org.crdt4j.causality.CausalContext;
 import java.util.function.Consumer;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.WireInput;
@@ -57,8 +57,10 @@ public final class PieceReceiver {
      * lists the object and adds nothing to it, so that it can be joined like any other. */
     private @Nullable Message placeOf(Message.Piece last) {
         Message.Row row = last.row();
-        return last.closing() instanceof Message.RangeRows part && state.objects().hasRivals(row.name())
-                ? new Message.RangeRows(part.range(), part.floor(), part.seen(), List.of(row.listing(CausalContext.of(row.clock()))))
+        return last.closing() instanceof Message.RangeRows part
+                        && state.objects().hasRivals(row.name())
+                ? new Message.RangeRows(
+                        part.range(), part.floor(), part.seen(), List.of(row.listing(CausalContext.of(row.clock()))))
                 : last.closing();
     }
 

@@ -164,8 +164,7 @@ public final class Listeners {
         CrdtType<?, ?, ?> type = interest.type();
         Stream<ObjectEntry<?, ?, ?>> entries = type == null
                 ? objects.startingWith(interest.name())
-                : objects.find(interest.name(), type.name())
-                        .stream();
+                : objects.find(interest.name(), type.name()).stream();
         return entries.filter(ObjectEntry::isReadable)
                 .<ObjectImage<?, ?, ?>>map(backlog::imageOf)
                 .toList();
@@ -228,7 +227,10 @@ public final class Listeners {
             return add(interest.name(), start, untyped(listener));
         }
         /* the object may be unreadable here, or of another type; the listener then waits for one that it can read */
-        return attach(objects.find(interest.name(), type.name()).filter(ObjectEntry::isReadable).orElseGet(() -> objects.prepare(interest.name(), type)),
+        return attach(
+                objects.find(interest.name(), type.name())
+                        .filter(ObjectEntry::isReadable)
+                        .orElseGet(() -> objects.prepare(interest.name(), type)),
                 start,
                 listener);
     }

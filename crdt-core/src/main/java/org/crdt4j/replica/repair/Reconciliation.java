@@ -176,7 +176,8 @@ public final class Reconciliation implements Comparison {
         List<ObjectEntry<?, ?, ?>> unlisted = new ArrayList<>(
                 state.objects().between(message.range().low(), message.range().high()));
         for (ObjectEntry<?, ?, ?> entry : unlisted) {
-            if (entry.isUsed() && !listed.contains(List.of(entry.name(), entry.type().name()))) {
+            if (entry.isUsed()
+                    && !listed.contains(List.of(entry.name(), entry.type().name()))) {
                 compare(entry, prepareTheirs(entry.name(), entry.type()), draft, differences);
             }
         }
@@ -200,7 +201,7 @@ public final class Reconciliation implements Comparison {
     /* returns the peer's state of the object */
     private <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> theirs(
             Message.Row row, CrdtType<T, D, C> type) {
-        
+
         ObjectEntry<T, D, C> theirs = prepareTheirs(row.name(), type);
         Decoded<D> decoded =
                 theirs.decode(row, state.codec(), state.settings().clock().latestAcceptable());

@@ -22,7 +22,7 @@ public enum Metric {
     /** Refusals of local changes that peers have reported. */
     REFUSED_BY_PEERS,
     /** Names that were found to have content of several types. */
- TYPE_CONFLICTS,
- /** Changes of identity. */
+    TYPE_CONFLICTS,
+    /** Changes of identity. */
     IDENTITIES
 }

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.replica.message.Message;
 import java.util.ArrayList;
-import java.util.TreeSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.op.OperationObject;
+import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of a replica, by name. Guarded by the replica's lock, except for {@code get} and {@link #prepare}. */
@@ -157,7 +157,10 @@ public final class ObjectStore {
 
     /** Returns the name a given number of positions after another, empty if there is none. */
     public String nameAfter(String name, int names) {
-        return between(name, "").stream().map(ObjectEntry::name).distinct().skip(names)
+        return between(name, "").stream()
+                .map(ObjectEntry::name)
+                .distinct()
+                .skip(names)
                 .findFirst()
                 .orElse("");
     }
@@ -206,7 +209,8 @@ public final class ObjectStore {
 
     /** Must be called after every change of an object. */
     void changed(ObjectEntry<?, ?, ?> entry) {
-        fingerprints.changed(entry); noteIfRival(entry.name());
+        fingerprints.changed(entry);
+        noteIfRival(entry.name());
         if (entry.isInternal) {
             internalChanges++;
         }

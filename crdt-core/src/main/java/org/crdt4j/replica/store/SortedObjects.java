@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.jspecify.annotations.Nullable;
 import java.util.AbstractCollection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +15,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
 import org.crdt4j.internal.BinarySearch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Objects in the order of their names, at about 7 bytes each; a tree of all would take 40. It holds the first object of each name, and
@@ -101,7 +101,7 @@ final class SortedObjects {
         private List<ObjectEntry<?, ?, ?>> run = List.of();
         private int index;
         private int editsSeen = edits - 1;
- private @Nullable ObjectEntry<?, ?, ?> rival;
+        private @Nullable ObjectEntry<?, ?, ?> rival;
 
         Cursor(String low, String high) {
             this.from = low;
@@ -117,7 +117,10 @@ final class SortedObjects {
         }
 
         @Override
-        public boolean hasNext() { if (rival != null) { return true; }
+        public boolean hasNext() {
+            if (rival != null) {
+                return true;
+            }
             if (editsSeen != edits) {
                 seek();
             }
@@ -134,7 +137,8 @@ final class SortedObjects {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            ObjectEntry<?, ?, ?> entry = rival != null ? rival : run.get(index++); rival = entry.rival;
+            ObjectEntry<?, ?, ?> entry = rival != null ? rival : run.get(index++);
+            rival = entry.rival;
             from = entry.name();
             isFromIncluded = false;
             return entry;

@@ -52,18 +52,19 @@ abstract class Answer implements Iterator<byte[]> {
         state.objects().withheld().add(entry, failure);
     }
 
-    
-
     /* queues messages that the peer needs before the current one; they belong to an answer that never completes */
     final void sendBefore(KeptMessages messages, VersionVector peerSaw) {
         unfinished = unfinished == null ? state.identity().nextAnswer() : unfinished;
-        List<Message> missing = messages.missingAt(peerSaw,
+        List<Message> missing = messages.missingAt(
+                peerSaw,
                 unfinished,
                 state.identity()::nextAnswer,
                 event -> UnreadableObjects.alone(event, state.objects()));
         /* an empty range would say the same of the other types under the name */
         boolean hasRivals = state.objects().hasRivals(messages.name());
-        missing.stream().filter(message -> !(hasRivals && message instanceof Message.RangeRows)).forEach(ready::add);
+        missing.stream()
+                .filter(message -> !(hasRivals && message instanceof Message.RangeRows))
+                .forEach(ready::add);
     }
 
     final void announce(Message.AnswerId answer, VersionVector header, int objects) {

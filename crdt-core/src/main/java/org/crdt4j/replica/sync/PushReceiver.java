@@ -162,7 +162,8 @@ final class PushReceiver {
         Set<ObjectEntry<?, ?, ?>> repeated = new LinkedHashSet<>();
         for (Message.AnyPush event : events.events()) {
             for (Message.Part part : event.parts()) {
-                ObjectEntry<?, ?, ?> entry = state.objects().get(part.row().name(), part.row().type());
+                ObjectEntry<?, ?, ?> entry =
+                        state.objects().get(part.row().name(), part.row().type());
                 if (entry != null
                         && entry.operations().isPresent()
                         && !names.add(entry.name())
@@ -268,7 +269,12 @@ final class PushReceiver {
                                 .rules()
                                 .isMissing(
                                         part.previous(),
-                                        known(state.objects().get(part.row().name(), part.row().type()), push.origin())));
+                                        known(
+                                                state.objects()
+                                                        .get(
+                                                                part.row().name(),
+                                                                part.row().type()),
+                                                push.origin())));
     }
 
     /** Replays a stored event. */

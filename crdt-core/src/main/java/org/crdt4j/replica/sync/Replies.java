@@ -333,11 +333,15 @@ public final class Replies {
             for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
                 KeptMessages events = eventsOf(entry);
                 boolean hasRivals = state.objects().hasRivals(entry.name());
- if ((batch.isFull() && !batch.contains(entry)) || ((events != null || hasRivals) && !low.equals(entry.name()))) {
+                if ((batch.isFull() && !batch.contains(entry))
+                        || ((events != null || hasRivals) && !low.equals(entry.name()))) {
                     next = entry.name();
                     break;
                 }
-                if (hasRivals) { return lacksStamp() ? onlyStamp() : rivals(entry.name(), batch); } else if (events != null) { return events(entry, events, batch);
+                if (hasRivals) {
+                    return lacksStamp() ? onlyStamp() : rivals(entry.name(), batch);
+                } else if (events != null) {
+                    return events(entry, events, batch);
                 }
                 if (range.isComparison() && entry.isUsed()) {
                     batch.add(entry);
@@ -385,7 +389,9 @@ public final class Replies {
                     isWhole = false;
                 }
             }
-            return isWhole ? new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links()) : null;
+            return isWhole
+                    ? new Message.RangeRows(part, state.received().floor(), seen, batch.rows(), batch.links())
+                    : null;
         }
 
         /* Sends a snapshot of an object in a range of its own. If it cannot be sent, that range is left out, so the scan stays incomplete. */

@@ -162,7 +162,9 @@ public final class RowBatch {
         if (!groups.contains(entry)) {
             add(entry);
         } else if (!contains(entry)) {
-            addReceipt(entry); } }
+            addReceipt(entry);
+        }
+    }
 
     /** Lists an object that the peer gets by other messages. The peer accepts this batch only if these have arrived. */
     void addReceipt(ObjectEntry<?, ?, ?> entry) {

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.sync;
 
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
@@ -87,13 +86,16 @@ final class ScanReceiver {
      * proves less: 0.1.0 and 0.2.0 keep one type, and take a late push of the other one for a duplicate. */
     private void joinAbsence(Message.RangeRows message) {
         Map<String, List<String>> listed = new HashMap<>();
-        message.rows().forEach(row -> listed.computeIfAbsent(row.name(), name -> new ArrayList<>(1)).add(row.type()));
+        message.rows()
+                .forEach(row -> listed.computeIfAbsent(row.name(), name -> new ArrayList<>(1))
+                        .add(row.type()));
         for (ObjectEntry<?, ?, ?> entry :
                 state.objects().between(message.range().low(), message.range().high())) {
             List<String> types = listed.getOrDefault(entry.name(), List.of());
             if (!types.contains(entry.type().name())) {
                 state.visibility().close(entry);
-                if (entry.joinAbsence(types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
+                if (entry.joinAbsence(
+                        types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
                     state.received().emptiedBy(message.seen());
                     entry.raiseFloor(message.floor()); // it covers the removal, and travels with the object
                     state.changed(entry);

@@ -123,7 +123,9 @@ public final class Synchronizer {
         claims.check(piece.header());
         claims.check(List.of(piece.row()));
         Message closing = pieces.receive(piece, claims.seenBy(piece.header()), store);
-        if (closing instanceof Message.RangeRows part && !part.rows().isEmpty()) { return react(part, store); } else if (closing instanceof Message.RangeRows part) {
+        if (closing instanceof Message.RangeRows part && !part.rows().isEmpty()) {
+            return react(part, store);
+        } else if (closing instanceof Message.RangeRows part) {
             arrivals.add(part.range().answer(), 1);
             scans.scanned(part.range(), part.floor(), store);
         }

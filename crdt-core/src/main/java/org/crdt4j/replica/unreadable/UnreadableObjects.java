@@ -83,7 +83,7 @@ public final class UnreadableObjects {
     /** The same, for a caller that has already looked for it. */
     public ObjectEntry<?, ?, ?> entryOf(Message.Row row, @Nullable ObjectEntry<?, ?, ?> present) {
         if (present != null) {
-            
+
             return present;
         }
         CrdtType<?, ?, ?> type = types.get(row.type());

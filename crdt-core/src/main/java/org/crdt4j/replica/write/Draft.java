@@ -167,8 +167,9 @@ public final class Draft {
         if (present == null) {
             return begin(entries.entry(object, type));
         } else if (isRival(present, type)) {
-            throw new IllegalArgumentException("'" + object + "' has several types, and one update can change only one of them:"
-                    + " change them one after the other");
+            throw new IllegalArgumentException(
+                    "'" + object + "' has several types, and one update can change only one of them:"
+                            + " change them one after the other");
         }
         present.entry.as(type);
         return (Change<T, D, C>) present;
@@ -200,7 +201,7 @@ public final class Draft {
     }
 
     /** Merges the content of an object at a diverged peer. Returns whether it differed. Of several types under one name, the first
- * that differs is merged; the others are left to the next comparison. */
+     * that differs is merged; the others are left to the next comparison. */
     public <T extends Crdt<D, C>, D extends Delta<D>, C> boolean unite(ObjectEntry<T, D, C> theirs) {
         boolean[] differs = new boolean[1];
         mutating(() -> {

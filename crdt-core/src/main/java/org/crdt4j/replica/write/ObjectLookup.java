@@ -44,7 +44,8 @@ public final class ObjectLookup {
     }
 
     /** Like {@link #entry}, for an object that a peer has created, perhaps beside one of another type. */
-    <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entryOrRival(String object, CrdtType<T, D, C> type) {
+    <T extends Crdt<D, C>, D extends Delta<D>, C> ObjectEntry<T, D, C> entryOrRival(
+            String object, CrdtType<T, D, C> type) {
         ObjectEntry<?, ?, ?> present = objects.get(object, type.name());
         if (present == null) {
             ObjectEntry<T, D, C> entry = objects.prepare(object, type);
