@@ -63,7 +63,7 @@
 
   <build>
     <plugins>
-      <!-- What the house rules of the modules share. -->
+      <!-- What the house rules of the modules share, and the faults that tests of all stores use. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -76,6 +76,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../crdt-core/src/test-support/java</source>
+                <source>${project.basedir}/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

@@ -8,9 +8,12 @@ module org.crdt4j.spaces {
     requires static jakarta.websocket;
     requires static jakarta.websocket.client;
 
+    exports org.crdt4j.spaces;
     exports org.crdt4j.spaces.servlet;
     exports org.crdt4j.spaces.socket;
     exports org.crdt4j.spaces.store;
+    exports org.crdt4j.spaces.cache to
+            org.crdt4j.kafka;
     exports org.crdt4j.spaces.socket.link to
             org.crdt4j.server;
 }

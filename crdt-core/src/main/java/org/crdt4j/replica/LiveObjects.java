@@ -151,6 +151,20 @@ final class LiveObjects implements ObjectAccess {
         });
     }
 
+    boolean isInside() {
+        return replicaLock.isInside();
+    }
+
+    /** Returns a page of the names of the objects that are not empty. */
+    List<String> names(String prefix, String after, int limit) {
+        return replicaLock.reading(() -> objects.startingWith(prefix, after)
+                .filter(entry -> entry.isVisible() && !entry.name().equals(after))
+                .map(ObjectEntry::name)
+                .distinct()
+                .limit(limit)
+                .toList());
+    }
+
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */
     void know(CrdtType<?, ?, ?> type) {
         if (lookup.isNewTo(type) && replicaLock.isOpen()) {

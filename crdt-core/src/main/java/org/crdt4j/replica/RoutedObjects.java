@@ -79,6 +79,24 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         listening.forEach(each -> each.move(before, after));
     }
 
+    /**
+     * Called before each round of a request for rights, so that the replicas that have them can be opened. Does nothing by default.
+     *
+     * @param counter the name of the bounded counter
+     * @param amount the rights that are wanted here
+     */
+    protected void beforeAskingForRights(String counter, long amount) {}
+
+    /** Returns whether the calling thread is inside an update or a query of a replica, and so holds its lock. */
+    protected static boolean isInside(Replica replica) {
+        return replica.objects.isInside();
+    }
+
+    /** Returns the first names after a given one, of the objects with a prefix that are not empty. */
+    protected static List<String> namesAt(Replica replica, String prefix, String after, int limit) {
+        return replica.objects.names(prefix, after, limit);
+    }
+
     @Override
     public final <T extends Crdt<D, C>, D extends Delta<D>, C> ReplicatedObject<T, D, C> object(
             String object, CrdtType<T, D, C> type) {
@@ -291,6 +309,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
             RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
             while (!search.isOver()) {
+                if (timeout.compareTo(Duration.ZERO) > 0) {
+                    beforeAskingForRights(counter, amount);
+                }
                 Optional<InterruptedException> interruption = use(counter, replica -> {
                     try {
                         replica.objects.askForRights(search);

@@ -186,8 +186,13 @@ public final class ObjectStore {
 
     /** Returns the application's objects with a name prefix, sorted, including invisible ones. */
     public Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix) {
+        return startingWith(prefix, prefix);
+    }
+
+    /** Like the other form, from a name on. */
+    public Stream<ObjectEntry<?, ?, ?>> startingWith(String prefix, String from) {
         fingerprints.recount();
-        return between(prefix, "").stream()
+        return between(from.compareTo(prefix) > 0 ? from : prefix, "").stream()
                 .takeWhile(entry -> entry.name().startsWith(prefix))
                 .filter(entry -> !entry.isInternal);
     }

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/** Wires the parts of open spaces, starts them and ends them. Thread-safe. */
+final class Engine {
+
+    final Settings settings;
+    final Store store;
+    final Leases leases;
+    final Threads threads;
+    final Monitor monitor;
+    final Cache<String, Resident> cache;
+    final Writer writer;
+    final Reader reader;
+    final Snapshots snapshots;
+    final Upkeep upkeep;
+    final Givers givers;
+
+    /* The handles through which listeners have subscribed, once for each listener. */
+    private final Map<String, List<Space>> listening = new ConcurrentHashMap<>();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile Store.Subscription hints = () -> {};
+
+    Engine(Settings settings, Store store) {
+        this.settings = settings;
+        this.store = store;
+        leases = new Leases(store, settings.lease());
+        threads = new Threads(settings.name());
+        monitor = new Monitor(settings.onLost(), threads.listeners);
+        cache = new Cache<>(
+                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
+                new Residents());
+        writer = new Writer(this, settings.lease());
+        reader = new Reader(this);
+        snapshots = new Snapshots(this);
+        upkeep = new Upkeep(this);
+        givers = new Givers(this);
+    }
+
+    void start() {
+        threads.start("writer", writer);
+        upkeep.start();
+        hints = store.listen(new Hints());
+    }
+
+    private final class Residents implements Cache.Source<String, Resident> {
+
+        @Override
+        public Resident create(String space) {
+            return new Resident(Engine.this, space);
+        }
+
+        @Override
+        public void load(Resident resident, @Nullable Resident before, Runnable admit) {
+            resident.load(before, admit);
+            monitor.loads.increment();
+        }
+
+        @Override
+        public void replaced(Resident before, Resident after) {
+            listening.getOrDefault(after.name, List.of()).stream()
+                    .distinct()
+                    .forEach(space -> space.moveListeners(before.replica, after.replica));
+        }
+
+        @Override
+        public RuntimeException full() {
+            Throwable cause = monitor.writeFailure();
+            return cause != null
+                    ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
+                    : new IllegalStateException("the spaces that are in use or have listeners fill the "
+                            + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
+        }
+
+        @Override
+        public RuntimeException closed() {
+            return Engine.closed();
+        }
+    }
+
+    private final class Hints implements Store.Listener {
+
+        @Override
+        public void changed(String space, long tag, long writerOfIt) {
+            reader.hint(space, tag, writerOfIt);
+        }
+
+        @Override
+        public void signalled(String space, byte[] data) {
+            givers.signalled(space, data);
+        }
+
+        @Override
+        public void listening() {
+            upkeep.pollNow();
+        }
+    }
+
+    static IllegalStateException closed() {
+        return new IllegalStateException("the spaces are closed: open them again");
+    }
+
+    /** Returns the store, for a call of the application. */
+    Store openStore() {
+        if (isClosed.get()) {
+            throw closed();
+        }
+        return store;
+    }
+
+    /** Keeps a space loaded for a listener. */
+    Subscription keepOpen(Space space) {
+        Caller.checkOutside("listening");
+        Subscription pin = cache.pin(space.name());
+        listening.compute(space.name(), (name, before) -> {
+            List<Space> handles = before == null ? new CopyOnWriteArrayList<>() : before;
+            handles.add(space);
+            return handles;
+        });
+        return () -> {
+            listening.computeIfPresent(
+                    space.name(), (name, handles) -> handles.remove(space) && handles.isEmpty() ? null : handles);
+            pin.close();
+        };
+    }
+
+    /** Waits for a confirmation, for as long as the patience lasts. */
+    void await(CompletableFuture<Void> confirmation) {
+        try {
+            confirmation.get(settings.patience().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
+        } catch (TimeoutException late) {
+            Throwable cause = monitor.writeFailure();
+            throw new StoreException(
+                    "the store has not confirmed the changes within " + settings.patience(),
+                    cause == null ? late : cause);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted before the store confirmed the changes", interruption);
+        }
+    }
+
+    SpacesStats stats() {
+        List<Resident> loaded = cache.values();
+        return new SpacesStats(
+                loaded.size(),
+                cache.bytes(),
+                (int) loaded.stream()
+                        .filter(each -> !each.unconfirmed.isEmpty())
+                        .count(),
+                (int) loaded.stream().filter(Resident::isBehind).count(),
+                monitor.writeFailure() == null,
+                monitor.loads.sum(),
+                monitor.commits.sum(),
+                monitor.snapshots.sum(),
+                monitor.failures.get(),
+                monitor.fences.sum(),
+                monitor.losses.sum());
+    }
+
+    /** Waits until all changes are stored, and gives the identity back. */
+    void close() {
+        Caller.checkOutside("closing");
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        cache.refuseUses();
+        boolean wasInterrupted =
+                Thread.interrupted(); // as at the end of many services; the changes are stored all the same
+        boolean isStored = false;
+        try {
+            await(CompletableFuture.allOf(cache.values().stream()
+                    .filter(resident -> !resident.isStale())
+                    .map(Resident::confirmation)
+                    .toArray(CompletableFuture<?>[]::new)));
+            isStored = true;
+        } finally {
+            stop(isStored);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Stops at once, as if the process were killed. */
+    void abandon() {
+        if (!isClosed.getAndSet(true)) {
+            stop(false);
+        }
+    }
+
+    private void stop(boolean releases) {
+        monitor.close();
+        writer.close();
+        cache.values().forEach(resident -> resident.end(Reason.CLOSED));
+        Store.Lease last = leases.close();
+        try (store) {
+            cache.close();
+            hints.close();
+            threads.close();
+            if (releases) {
+                release(last);
+            }
+        }
+    }
+
+    /** Gives an identity back if the store answers. */
+    static void release(Store.Lease lease) {
+        try {
+            lease.release();
+        } catch (StoreException unreachable) { // then it expires
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import org.crdt4j.replica.ReplicaObjects;
+
+/**
+ * Changes of a space were dropped before they were confirmed. The futures of {@link Space#confirm} fail with it, and {@link
+ * SpacesBuilder#onLost} gets it. The last commit may have reached the store all the same, so look before you repeat a change.
+ */
+public final class LostChangesException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Why changes were dropped. */
+    public enum Reason {
+        /** The process lost its identity: it was silent for longer than its lease, or the database was restored or replaced. */
+        FENCED,
+
+        /** The space was deleted. */
+        DELETED,
+
+        /** The spaces were closed before the store confirmed the changes. */
+        CLOSED
+    }
+
+    /** The name of the space. */
+    private final String space;
+
+    /** Why the changes were dropped. */
+    private final Reason reason;
+
+    private final transient ReplicaObjects copy;
+
+    LostChangesException(String space, Reason reason, ReplicaObjects copy) {
+        super("unconfirmed changes of space '" + space + "' were dropped: " + describe(reason), null, true, false);
+        this.space = space;
+        this.reason = reason;
+        this.copy = copy;
+    }
+
+    private static String describe(Reason reason) {
+        return switch (reason) {
+            case FENCED -> "another process has taken this one's identity, or the database was restored";
+            case DELETED -> "the space was deleted";
+            case CLOSED -> "the store did not confirm them before the spaces were closed";
+        };
+    }
+
+    /** {@return the name of the space} */
+    public String space() {
+        return space;
+    }
+
+    /** {@return why the changes were dropped} */
+    public Reason reason() {
+        return reason;
+    }
+
+    /** {@return the objects of the space as they were here, with the dropped changes} They are for reading, and are not serialized. */
+    public ReplicaObjects copy() {
+        return copy;
+    }
+}

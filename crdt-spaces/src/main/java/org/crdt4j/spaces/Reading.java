@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/** One read of a log, unpacked. Not thread-safe. */
+final class Reading {
+
+    /**
+     * The first entry that a replica did not take.
+     *
+     * @param after the position up to which all were taken
+     */
+    record Refused(long after, String reason) {}
+
+    private record Part(long after, List<byte[]> messages) {}
+
+    final Store.Head head;
+    final boolean hasSnapshot;
+    final int changes;
+    long snapshotBytes;
+    long changeBytes;
+    private final List<Part> parts = new ArrayList<>();
+
+    /**
+     * Reads what follows a position.
+     *
+     * @throws CorruptDataException if an entry cannot be unpacked
+     */
+    Reading(Store store, String space, long after) {
+        Store.Log log = store.read(space, after);
+        head = log.head();
+        changes = log.entries().size();
+        Store.Snapshot snapshot = log.snapshot();
+        hasSnapshot = snapshot != null;
+        long position = after;
+        if (snapshot != null) {
+            snapshotBytes = add(space, position, snapshot.data());
+            position = snapshot.position();
+        }
+        for (Store.Entry entry : log.entries()) {
+            changeBytes += add(space, position, entry.data());
+            position = entry.position();
+        }
+    }
+
+    private long add(String space, long after, byte[] data) {
+        try {
+            List<byte[]> messages = Entries.unpack(data);
+            parts.add(new Part(after, messages));
+            return Replay.size(messages);
+        } catch (CorruptDataException damaged) {
+            throw new CorruptDataException(
+                    "space '" + space + "' cannot be read after position " + after + ": " + damaged.getMessage(),
+                    damaged);
+        }
+    }
+
+    /** Applies all that a replica takes; returns null if that is everything. */
+    @Nullable
+    Refused applyTo(Replica replica) {
+        List<Part> left = new ArrayList<>(0);
+        for (Part part : parts) {
+            if (Replay.apply(replica, part.messages) != null) {
+                left.add(part);
+            }
+        }
+        Refused first = null;
+        for (Part part : left) { // it may have waited for a later one
+            String reason = Replay.apply(replica, part.messages);
+            if (reason != null && first == null) {
+                first = new Refused(part.after, reason);
+            }
+        }
+        return first;
+    }
+}

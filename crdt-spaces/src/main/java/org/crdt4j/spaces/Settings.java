@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.Storage;
+
+/** What {@link SpacesBuilder} has set. */
+record Settings(
+        String name,
+        long memory,
+        Duration idle,
+        Duration lease,
+        Duration poll,
+        Duration upkeep,
+        Duration patience,
+        Consumer<? super LostChangesException> onLost,
+        Codec codec,
+        List<Consumer<ReplicaBuilder>> configurations) {
+
+    /* by default, each replica would create a generator */
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
+    ReplicaBuilder replica(String space) {
+        ReplicaBuilder builder =
+                Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
+        configurations.forEach(each -> each.accept(builder));
+        return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));
+    }
+}

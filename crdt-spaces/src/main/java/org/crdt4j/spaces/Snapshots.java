@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
+
+/**
+ * Replaces long logs by snapshots. They are made from the store alone, so any process can make them, and they have exactly the changes up to
+ * their position. Thread-safe.
+ */
+final class Snapshots {
+
+    private final Engine engine;
+    private final Jobs jobs;
+
+    Snapshots(Engine engine) {
+        this.engine = engine;
+        jobs = new Jobs(
+                engine.threads.snapshots,
+                this::make,
+                failure -> engine.monitor.failed("a snapshot cannot be made now", failure));
+    }
+
+    void request(String space) {
+        jobs.request(space);
+    }
+
+    private void make(String space) {
+        Resident resident = engine.cache.peek(space);
+        Footprint.Mark begun = resident == null ? new Footprint.Mark(0, 0) : resident.mark();
+        Reading whole = new Reading(engine.store, space, 0);
+        long bytes = whole.snapshotBytes + whole.changeBytes;
+        if (Footprint.isWorthASnapshot(whole)) {
+            List<byte[]> state = stateOf(space, whole);
+            if (engine.store.snapshot(space, whole.head, Entries.pack(state))) {
+                engine.monitor.snapshots.increment();
+            }
+            bytes = Replay.size(state);
+        }
+        if (resident != null) {
+            resident.measured(begun, bytes);
+        }
+    }
+
+    /* The log is deleted afterwards, so the state is read back first. */
+    private List<byte[]> stateOf(String space, Reading whole) {
+        List<byte[]> state = new ArrayList<>();
+        VersionVector version;
+        /* The copy lives for a moment only, so it could never wait out a retention. */
+        try (Replica copy =
+                engine.settings.replica(space).retention(Duration.ZERO).open()) {
+            fill(copy, space, whole);
+            byte[] unused = copy.digest(); // drops the empty objects
+            version = copy.version();
+            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        }
+        try (Replica check = engine.settings.replica(space).open()) {
+            String problem = Replay.apply(check, state);
+            if (problem != null || !check.version().covers(version)) {
+                throw new IllegalStateException("the state of space '" + space + "' cannot be encoded whole"
+                        + (problem == null ? "" : ": " + problem));
+            }
+        }
+        return state;
+    }
+
+    /** Applies a whole log to a new replica. */
+    static void fill(Replica copy, String space, Reading whole) {
+        Reading.Refused refused = whole.applyTo(copy);
+        if (refused != null) {
+            throw new IllegalStateException("space '" + space + "' has an entry after position " + refused.after()
+                    + " that is refused here: " + refused.reason());
+        }
+    }
+
+    boolean isIdle() {
+        return jobs.isIdle();
+    }
+}

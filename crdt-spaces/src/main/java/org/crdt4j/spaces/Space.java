@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.crdt4j.replica.Explanation;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.replica.ReadToken;
+import org.crdt4j.replica.Refusal;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaStats;
+import org.crdt4j.replica.RoutedObjects;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.replica.Transaction;
+
+/**
+ * A named group of objects, with the handles of a {@link Replica}. A change is made in memory and returns at once. It is stored a moment
+ * later, and {@link #confirm} says when.
+ *
+ * <p>This object holds no data: the first use loads the space, and throws a {@link org.crdt4j.spaces.store.StoreException} if the store does
+ * not answer. Handles stay valid when the space is unloaded, and a listener keeps it loaded.
+ *
+ * <p>Thread-safe. Inside {@link #update(Consumer)}, and inside {@code read} or {@code update} of a handle, no other space can be used.
+ */
+public final class Space extends RoutedObjects {
+
+    /* all objects of a space are at one replica, so any name finds it */
+    private static final String ANY_OBJECT = "any";
+
+    private final Engine engine;
+    private final String name;
+
+    Space(Engine engine, String name) {
+        this.engine = engine;
+        this.name = name;
+    }
+
+    /** {@return the name} */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Makes changes, and reports when they are stored.
+     *
+     * <pre>{@code
+     * ann.confirm(() -> ann.counter("orders").increment()).join();
+     * }</pre>
+     *
+     * @param changes changes objects of this or other spaces, on the thread that calls it; this is no transaction
+     * @return a future that completes when the store has these changes, and the earlier ones of the same spaces. It waits while the store does
+     *     not answer, and fails with a {@link LostChangesException} if the changes are dropped
+     */
+    public CompletableFuture<Void> confirm(Runnable changes) {
+        Objects.requireNonNull(changes, "changes");
+        return Caller.confirm(() -> {
+            Resident loaded = engine.cache.peek(name);
+            if (loaded != null && !loaded.isStale()) {
+                Caller.note(loaded);
+            }
+            changes.run();
+        });
+    }
+
+    /** Changes several objects of this space as one event, like {@link Replica#update}. */
+    public void update(Consumer<? super Transaction> changes) {
+        update(ANY_OBJECT, changes);
+    }
+
+    /** Like {@link #update(Consumer)}, and returns a result. */
+    public <R> R updateAndGet(Function<? super Transaction, ? extends R> changes) {
+        return updateAndGet(ANY_OBJECT, changes);
+    }
+
+    /** Calls a listener with each change of the objects whose names begin with a prefix, like {@link Replica#onChange(String, Consumer)}. */
+    public Subscription onChange(String prefix, Consumer<? super ObjectChange<?>> listener) {
+        return listenToPrefix(prefix, null, listener);
+    }
+
+    /** Reports the current values of the objects with a prefix and then each change, like {@link Replica#onChange(String, Consumer, Consumer)}. */
+    public Subscription onChange(
+            String prefix, Consumer<? super Map<String, Object>> first, Consumer<? super ObjectChange<?>> listener) {
+        return listenToPrefix(prefix, Objects.requireNonNull(first, "first"), listener);
+    }
+
+    /**
+     * Returns a page of the names of the objects that are not empty, sorted.
+     *
+     * @param prefix the start of the names; empty for all
+     * @param after the last name of the previous page; empty for the first
+     * @param limit the size of a page; a shorter one is the last
+     */
+    public List<String> names(String prefix, String after, int limit) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(after, "after");
+        Spaces.checkLimit(limit);
+        return with(ANY_OBJECT, replica -> namesAt(replica, prefix, after, limit));
+    }
+
+    /** Reads the store now, so that later reads see all that any process has confirmed. Otherwise changes arrive a moment later. */
+    public void refresh() {
+        Caller.checkOutside("refresh");
+        engine.reader.refresh(name);
+    }
+
+    /** {@return a token of everything that has been read or written here in this space} Another process can {@link #await} it. */
+    public ReadToken readToken() {
+        return with(ANY_OBJECT, Replica::readToken);
+    }
+
+    /**
+     * Waits until this process has everything that a token of the same space stands for, so that a user never sees older data than before.
+     *
+     * @param timeout how long to wait; zero or less only checks
+     * @return whether it arrived in time; never if those changes were lost, or the space was deleted since
+     * @throws InterruptedException if the thread was interrupted
+     */
+    public boolean await(ReadToken token, Duration timeout) throws InterruptedException {
+        CompletableFuture<Boolean> seen = awaitAsync(token, timeout);
+        try {
+            return seen.get();
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
+        } finally {
+            seen.cancel(false);
+        }
+    }
+
+    /** Like {@link #await}, without blocking a thread. The space is loaded before this returns. */
+    public CompletableFuture<Boolean> awaitAsync(ReadToken token, Duration timeout) {
+        Objects.requireNonNull(token, "token");
+        Objects.requireNonNull(timeout, "timeout");
+        Caller.checkOutside("waiting");
+        return TokenWait.begin(engine, name, token, timeout);
+    }
+
+    /** {@return what the replica of this space has counted since it was loaded} */
+    public ReplicaStats stats() {
+        return with(ANY_OBJECT, Replica::stats);
+    }
+
+    /** Explains the state of an object, like {@link Replica#explain}. */
+    public Optional<Explanation> explain(String object) {
+        return with(object, replica -> replica.explain(object));
+    }
+
+    /** {@return the objects that cannot be read until a class or type is registered} */
+    public List<Refusal> unreadable() {
+        return with(ANY_OBJECT, Replica::unreadable);
+    }
+
+    /**
+     * Waits until the changes made here are stored, and writes the space to a file like {@link Replica#exportTo}. Any space or replica can
+     * import it.
+     *
+     * @throws java.io.UncheckedIOException if it cannot be written; an existing file is unchanged
+     */
+    public void exportTo(Path file) {
+        Objects.requireNonNull(file, "file");
+        engine.await(confirm(() -> {}));
+        Transfer.export(engine, name, file);
+    }
+
+    /**
+     * Merges the export of a space or a replica into this space, and waits until that is stored. Importing twice changes nothing. What was
+     * removed here after the export stays removed; to go back to it, {@link #delete} first.
+     *
+     * @throws org.crdt4j.error.CrdtException if the file is damaged, or any of it is refused; nothing is changed
+     * @throws java.io.UncheckedIOException if it cannot be read
+     */
+    public void importFrom(Path file) {
+        Objects.requireNonNull(file, "file");
+        Caller.checkOutside("importing");
+        Transfer.merge(engine, name, file);
+    }
+
+    /**
+     * Deletes the space from the store. It is empty then at all processes, their listeners hear that, and it can be written again. Changes that
+     * others have not yet stored are {@linkplain SpacesBuilder#onLost lost}.
+     */
+    public void delete() {
+        engine.await(confirm(() -> {}).exceptionally(lost -> null));
+        engine.reader.reach(name, engine.openStore().delete(name));
+    }
+
+    @Override
+    protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
+        return Caller.use(engine, name, resident -> use.apply(resident.replica));
+    }
+
+    @Override
+    protected Subscription keepOpen(String object) {
+        return engine.keepOpen(this);
+    }
+
+    @Override
+    protected void checkTogether(String object, String other) {}
+
+    @Override
+    protected void beforeAskingForRights(String counter, long amount) {
+        Caller.checkOutside("requestRights");
+        engine.givers.call(name, counter, amount);
+    }
+
+    void moveListeners(Replica before, Replica after) {
+        replaced(before, after);
+    }
+
+    /** Whether the calling thread is inside an update or a query of a replica. */
+    static boolean isLockedHere(Replica replica) {
+        return isInside(replica);
+    }
+
+    @Override
+    public String toString() {
+        return "space '" + name + "'";
+    }
+}

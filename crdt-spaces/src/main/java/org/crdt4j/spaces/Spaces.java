@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.util.List;
+import java.util.Objects;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * Replicated objects in a database, grouped into spaces: one for each user, team or document. A space is loaded on use and unloaded when it is
+ * idle. Any number of processes may change the same spaces at once.
+ *
+ * <pre>{@code
+ * try (Spaces spaces = Spaces.builder("shop-1").store(JdbcStore.of(dataSource)).open()) {
+ *     Space ann = spaces.space("user/ann");
+ *     ann.<String>set("cart").add("milk");
+ * }
+ * }</pre>
+ *
+ * <p>Open one instance for the life of the process. Thread-safe.
+ */
+public final class Spaces implements AutoCloseable {
+
+    final Engine engine;
+
+    Spaces(Engine engine) {
+        this.engine = engine;
+    }
+
+    /**
+     * Returns a builder.
+     *
+     * @param name a name for this process, which is stored with its changes; it need not be unique
+     */
+    public static SpacesBuilder builder(String name) {
+        return new SpacesBuilder(name);
+    }
+
+    /**
+     * Returns a space, without loading it. One that was never written is empty.
+     *
+     * @param name 1 to 200 characters, without control characters
+     */
+    public Space space(String name) {
+        return new Space(engine, Store.checkName(Objects.requireNonNull(name, "name")));
+    }
+
+    /**
+     * Returns a page of the names of the spaces with stored changes, sorted. Loads none of them.
+     *
+     * @param prefix the start of the names; empty for all
+     * @param after the last name of the previous page; empty for the first
+     * @param limit the size of a page; a shorter one is the last
+     */
+    public List<String> list(String prefix, String after, int limit) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(after, "after");
+        return engine.openStore().list(prefix, after, checkLimit(limit));
+    }
+
+    /**
+     * Returns which spaces any process has changed or deleted, to keep an index or a view. No commit is missed; several of one space may be
+     * reported as one. No space is loaded, and those that are loaded here have the reported changes when this returns.
+     *
+     * @param after 0 at first, then the position of the last change that you have handled; it stays valid after a restart
+     * @param limit the size of a page; an empty one means that there is nothing new
+     */
+    public List<SpaceChange> changes(long after, int limit) {
+        if (after < 0) {
+            throw new IllegalArgumentException("a position is 0 or more, not " + after);
+        }
+        Caller.checkOutside("asking for changes");
+        List<Store.Changed> page = engine.openStore().feed(after, checkLimit(limit));
+        page.forEach(each -> engine.reader.reach(each.space(), each.head()));
+        return page.stream()
+                .map(each -> new SpaceChange(
+                        each.position(), each.space(), each.head().position() == 0))
+                .toList();
+    }
+
+    static int checkLimit(int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit must be 1 or more, not " + limit);
+        }
+        return limit;
+    }
+
+    /** {@return the figures for metrics and health checks} */
+    public SpacesStats stats() {
+        return engine.stats();
+    }
+
+    /**
+     * Waits until all changes are stored, gives the identity back and closes the store. Handles throw from then on. Further calls do nothing.
+     *
+     * @throws org.crdt4j.spaces.store.StoreException if the store does not confirm the changes within the {@linkplain SpacesBuilder#patience
+     *     patience}; {@link SpacesBuilder#onLost} has then got them
+     * @throws LostChangesException if the last changes were dropped for another reason
+     */
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/** Builds {@link Spaces}; see {@link Spaces#builder}. Only the store has to be set. */
+public final class SpacesBuilder {
+
+    private static final Duration DECADE = Duration.ofDays(3_650);
+
+    private final String name;
+    private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
+    private @Nullable Store store;
+    private Codec codec = Codec.standard();
+    private long memory = Runtime.getRuntime().maxMemory() / 4;
+    private Duration idle = Duration.ofMinutes(5);
+    private Duration lease = Duration.ofSeconds(30);
+    private Duration poll = Duration.ofSeconds(1);
+    private Duration patience = Duration.ofSeconds(30);
+    private Consumer<? super LostChangesException> onLost = lost -> Monitor.LOGGER.log(Level.ERROR, lost.getMessage());
+
+    /* set by tests */
+    Duration upkeep = Duration.ofSeconds(10);
+
+    SpacesBuilder(String name) {
+        this.name = Store.checkName(Objects.requireNonNull(name, "name"));
+    }
+
+    /**
+     * Sets where the spaces are kept, such as a {@code JdbcStore}.
+     *
+     * @param newStore the store, which is closed with the spaces
+     */
+    public SpacesBuilder store(Store newStore) {
+        store = Objects.requireNonNull(newStore, "store");
+        return this;
+    }
+
+    /**
+     * Sets how values are encoded; needed for values of your own classes.
+     *
+     * @param newCodec the codec; all processes need the same registrations
+     */
+    public SpacesBuilder codec(Codec newCodec) {
+        codec = Objects.requireNonNull(newCodec, "codec");
+        return this;
+    }
+
+    /** Registers a CRDT type of your own. */
+    public SpacesBuilder type(CrdtType<?, ?, ?> type) {
+        Objects.requireNonNull(type, "type");
+        return replicas(replica -> replica.type(type));
+    }
+
+    /**
+     * Configures the replica of each space, for example its {@link ReplicaBuilder#listenerExecutor}. Its identity and storage cannot be set.
+     *
+     * @param configuration called whenever a space is read
+     */
+    public SpacesBuilder replicas(Consumer<ReplicaBuilder> configuration) {
+        configurations.add(Objects.requireNonNull(configuration, "configuration"));
+        return this;
+    }
+
+    /**
+     * Sets how much heap the loaded spaces may take, by default a quarter of the maximum. Beyond that, spaces that were not used lately are
+     * unloaded. A single space is loaded whatever its size.
+     *
+     * @param bytes the budget, which is compared with a cautious estimate
+     */
+    public SpacesBuilder memory(long bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("memory must be 1 or more, not " + bytes);
+        }
+        memory = bytes;
+        return this;
+    }
+
+    /** Sets the time without use after which a space is unloaded, 5 minutes by default. A listener keeps its space loaded. */
+    public SpacesBuilder unloadAfter(Duration time) {
+        idle = positive(time, "unloadAfter");
+        return this;
+    }
+
+    /**
+     * Sets how long this process keeps its identity without reaching the store, 30 seconds by default. After that, a process that starts may
+     * take it, and the unconfirmed changes here are {@linkplain #onLost lost}.
+     */
+    public SpacesBuilder lease(Duration time) {
+        lease = positive(time, "lease");
+        return this;
+    }
+
+    /**
+     * Sets how often the store is asked for changes of the loaded spaces, every second by default. This is the delay between processes where
+     * the store sends no notifications.
+     */
+    public SpacesBuilder pollEvery(Duration interval) {
+        poll = positive(interval, "pollEvery");
+        return this;
+    }
+
+    /** Sets how long loading waits for memory, and how long closing, exporting, importing and deleting wait for a commit; 30 seconds by default. */
+    public SpacesBuilder patience(Duration time) {
+        patience = positive(time, "patience");
+        return this;
+    }
+
+    /**
+     * Sets what happens when unconfirmed changes of a space are dropped. By default an error is logged.
+     *
+     * @param listener gets the reason, and a copy of the space with these changes
+     */
+    public SpacesBuilder onLost(Consumer<? super LostChangesException> listener) {
+        onLost = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
+    /* a decade stands for no limit, and still fits into nanoseconds */
+    private static Duration positive(Duration time, String what) {
+        if (Objects.requireNonNull(time, what).compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException(what + " must be a millisecond or more, not " + time);
+        }
+        return time.compareTo(DECADE) > 0 ? DECADE : time;
+    }
+
+    /**
+     * Takes an identity from the store. If that fails, the store is closed.
+     *
+     * @throws org.crdt4j.spaces.store.StoreException if the store does not answer
+     * @throws IllegalStateException if no store is set, or it is not set up
+     */
+    public Spaces open() {
+        Store given = store;
+        if (given == null) {
+            throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
+        }
+        Settings settings = new Settings(
+                name, memory, idle, lease, poll, upkeep, patience, onLost, codec, List.copyOf(configurations));
+        Engine engine = null;
+        try {
+            engine = new Engine(settings, given);
+            engine.start();
+            return new Spaces(engine);
+        } catch (RuntimeException | Error failure) {
+            if (engine == null) {
+                given.close();
+            } else {
+                engine.abandon();
+            }
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+/**
+ * The state of open spaces, and what they have counted since they were opened.
+ *
+ * @param loaded spaces in memory
+ * @param memory the estimate of their heap in bytes, see {@link SpacesBuilder#memory}
+ * @param unconfirmed spaces with changes that the store has not confirmed yet
+ * @param behind loaded spaces with a stored change that is refused here, for example because its writer's clock is ahead
+ * @param isStoring whether the last commit, or renewal of the lease, has succeeded
+ * @param loads how often a space was loaded; if this grows as fast as spaces are used, the memory is too small
+ * @param commits commits with changes, each for one or more spaces
+ * @param snapshots snapshots that this process has stored
+ * @param failures failed attempts of background work, which is tried again
+ * @param fences how often this process has lost its identity
+ * @param losses how often unconfirmed changes of a space were dropped, see {@link SpacesBuilder#onLost}
+ */
+public record SpacesStats(
+        int loaded,
+        long memory,
+        int unconfirmed,
+        int behind,
+        boolean isStoring,
+        long loads,
+        long commits,
+        long snapshots,
+        long failures,
+        long fences,
+        long losses) {}

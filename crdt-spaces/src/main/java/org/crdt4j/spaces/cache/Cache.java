@@ -1,0 +1,424 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.replica.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values that are loaded on first use, and unloaded when they are idle or others need their room. Thread-safe.
+ *
+ * @param <K> the key
+ * @param <V> the value
+ */
+public final class Cache<K, V extends Cached> {
+
+    /* The lock of a key is held to load and to unload its value, never during a use. A thread that holds one only tries the others. */
+
+    private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DRAIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int STEPS_OF_A_RELEASE = 8;
+
+    /**
+     * The limits of a cache.
+     *
+     * @param idle the time without use after which a value is unloaded
+     * @param values how many may be loaded
+     * @param bytes their total size; a single value is loaded whatever its size
+     * @param patience how long a load waits for room
+     */
+    public record Limits(Duration idle, int values, long bytes, Duration patience) {}
+
+    /** Where the values come from. */
+    public interface Source<K, V> {
+
+        /**
+         * Creates a value, before it takes memory. {@link #load} follows.
+         *
+         * @param key its key
+         */
+        V create(K key);
+
+        /**
+         * Fills a value. If this throws, the value is closed.
+         *
+         * @param before the stale value that it replaces, if any
+         * @param admit waits until the cache has room; to be called whenever the value was {@linkplain Cached#resize resized}
+         */
+        void load(V value, @Nullable V before, Runnable admit);
+
+        /** Called without a lock after a stale value was replaced, before it is closed. May be repeated. */
+        void replaced(V before, V after);
+
+        /** Returns the exception for a load that found no room. */
+        RuntimeException full();
+
+        /** Returns the exception for a use after the cache was closed. */
+        RuntimeException closed();
+    }
+
+    private final class Slot {
+
+        final K key;
+        final ReentrantLock lock = new ReentrantLock();
+        volatile @Nullable V value;
+        final AtomicInteger pins = new AtomicInteger();
+
+        /* guarded by the lock */
+        boolean isGone;
+
+        Slot(K key) {
+            this.key = key;
+        }
+    }
+
+    final AtomicLong bytes = new AtomicLong();
+    private final Limits limits;
+    private final Source<K, V> source;
+    private final Map<K, Slot> slots = new ConcurrentHashMap<>();
+
+    /* Both are guarded by the first: the slots with a value in the order in which they are offered for unloading, and those being loaded. */
+    private final Set<Slot> loaded = new LinkedHashSet<>();
+    private final Set<Slot> loading = new LinkedHashSet<>();
+
+    private volatile long drainAt = System.nanoTime();
+    private volatile boolean isClosed;
+
+    /** Creates an empty cache. */
+    public Cache(Limits limits, Source<K, V> source) {
+        this.limits = limits;
+        this.source = source;
+    }
+
+    /** Loads a value if necessary, and keeps it until it is {@linkplain #release released}. */
+    public V acquire(K key) {
+        while (true) {
+            V value = hold(slots.computeIfAbsent(key, Slot::new), true);
+            if (value != null) {
+                return value;
+            }
+        }
+    }
+
+    /** Like {@link #acquire}, but returns null if the key is neither loaded nor being loaded. A stale value is replaced. */
+    public @Nullable V acquireIfLoaded(K key) {
+        Slot slot = slots.get(key);
+        return slot == null ? null : hold(slot, false);
+    }
+
+    /* returns null if the slot has left the cache, or is empty and is not to be filled */
+    private @Nullable V hold(Slot slot, boolean isUse) {
+        V before = slot.value;
+        if (before != null && !isClosed && !before.isStale() && before.tryHold()) {
+            if (isUse && !before.isWanted) {
+                before.isWanted = true;
+            }
+            return before;
+        }
+        V value;
+        slot.lock.lock();
+        try {
+            before = slot.value;
+            if (isClosed) {
+                throw source.closed();
+            } else if (slot.isGone || (before == null && !isUse)) {
+                return null;
+            } else if (before != null && !before.isStale() && before.tryHold()) {
+                return before;
+            }
+            value = load(slot, before);
+        } finally {
+            if (slot.value == null) {
+                remove(slot);
+            }
+            slot.lock.unlock();
+        }
+        return before == null ? value : announce(slot, before, value);
+    }
+
+    private V load(Slot slot, @Nullable V before) {
+        V value = source.create(slot.key);
+        synchronized (loaded) {
+            loading.add(slot);
+            loaded.remove(slot);
+        }
+        try {
+            if (before != null) {
+                before.uncount();
+                value.usedAt = before.usedAt;
+            }
+            awaitRoom(slot);
+            source.load(value, before, () -> awaitRoom(slot));
+            value.holders.incrementAndGet();
+            slot.value = value;
+            return value;
+        } catch (RuntimeException | Error failure) {
+            value.uncount();
+            value.drop();
+            throw failure;
+        } finally {
+            synchronized (loaded) {
+                loading.remove(slot);
+                if (slot.value != null) {
+                    loaded.add(slot);
+                }
+            }
+        }
+    }
+
+    /* Another thread may have replaced the new value too, and announced that first. */
+    private V announce(Slot slot, V before, V value) {
+        try {
+            source.replaced(before, value);
+            if (peek(slot.key) == value) {
+                value.holders.incrementAndGet();
+                return value;
+            }
+            V latest = acquire(slot.key);
+            value.holders.incrementAndGet();
+            return announce(slot, value, latest);
+        } finally {
+            before.drop();
+            value.drop();
+        }
+    }
+
+    private void remove(Slot slot) {
+        slot.isGone = true;
+        slot.value = null;
+        slots.remove(slot.key, slot);
+        synchronized (loaded) {
+            loaded.remove(slot);
+        }
+    }
+
+    /** Ends a use. If the values have outgrown the budget, it unloads a few others. */
+    public void release(V value) {
+        value.usedAt = System.nanoTime();
+        value.drop();
+        for (int step = 0; step < STEPS_OF_A_RELEASE && bytes.get() > limits.bytes(); step++) {
+            Slot next = nextCandidate();
+            if (next != null && next.value != value) {
+                unload(next, false);
+            }
+        }
+    }
+
+    /** Releases a value without counting that as a use, so that it still becomes idle. */
+    public void releaseUnused(V value) {
+        value.drop();
+    }
+
+    /** Loads a value, and keeps it or its replacements until the subscription is closed, which never blocks. */
+    public Subscription pin(K key) {
+        while (true) {
+            V value = acquire(key);
+            try {
+                Slot slot = slots.get(key);
+                if (slot != null && pin(slot)) {
+                    AtomicBoolean isOver = new AtomicBoolean();
+                    return () -> slot.pins.addAndGet(isOver.getAndSet(true) ? 0 : -1);
+                }
+            } finally {
+                release(value);
+            }
+        }
+    }
+
+    private boolean pin(Slot slot) {
+        slot.lock.lock();
+        try {
+            slot.pins.incrementAndGet();
+            return !slot.isGone;
+        } finally {
+            slot.lock.unlock();
+        }
+    }
+
+    private void awaitRoom(Slot own) {
+        long start = System.nanoTime();
+        while (!fits(own)) {
+            if (isClosed) {
+                throw source.closed();
+            }
+            if (!unloadOne(false) && !unloadOne(true)) {
+                if (System.nanoTime() - start > TimeUnit.NANOSECONDS.convert(limits.patience())
+                        || Thread.currentThread().isInterrupted()) {
+                    throw source.full();
+                }
+                LockSupport.parkNanos(WAIT_NANOS);
+            }
+        }
+    }
+
+    /* One value can always be loaded. If several that are being loaded do not fit, the others wait for the oldest. */
+    private boolean fits(Slot own) {
+        synchronized (loaded) {
+            return (bytes.get() <= limits.bytes() && loaded.size() + loading.size() <= limits.values())
+                    || (loaded.isEmpty() && loading.iterator().next() == own);
+        }
+    }
+
+    /* Two rounds, since a value that was used again is spared once. */
+    private boolean unloadOne(boolean drains) {
+        for (int left = 2 * size(); left > 0; left--) {
+            Slot next = nextCandidate();
+            if (next != null && unload(next, drains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* returns null if the next one is spared, or there is none */
+    private @Nullable Slot nextCandidate() {
+        Slot next;
+        synchronized (loaded) {
+            if (loaded.isEmpty()) {
+                return null;
+            }
+            next = loaded.iterator().next();
+            loaded.remove(next);
+            loaded.add(next);
+        }
+        V value = next.value;
+        if (value != null && value.isWanted) {
+            value.isWanted = false;
+            return null;
+        }
+        return next;
+    }
+
+    private boolean unload(Slot slot, boolean drains) {
+        if (slot.lock.isHeldByCurrentThread() || !slot.lock.tryLock()) {
+            return false;
+        }
+        try {
+            V value = slot.value;
+            /* users are barred first, so that none makes a change after the check */
+            if (value == null || slot.pins.get() > 0 || !value.holders.compareAndSet(1, 0)) {
+                return false;
+            }
+            if (!value.isStale() && !value.isConfirmed() && !(drains && drain(value))) {
+                value.holders.set(1);
+                return false;
+            }
+            remove(slot);
+            value.uncount();
+            value.close();
+            return true;
+        } finally {
+            slot.lock.unlock();
+        }
+    }
+
+    /* A busy value always has unconfirmed changes, so its users wait briefly. While the log does not answer, this is tried rarely. */
+    private boolean drain(V value) {
+        if (System.nanoTime() - drainAt < 0) {
+            return false;
+        }
+        try {
+            value.confirmation().get(DRAIN_NANOS, TimeUnit.NANOSECONDS);
+            return value.isConfirmed();
+        } catch (ExecutionException | TimeoutException late) {
+            drainAt = System.nanoTime() + DRAIN_PAUSE_NANOS;
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    /** Unloads the idle values, and others while the budget is exceeded and more than one is left. To be called at intervals. */
+    public void trim() {
+        long idle = TimeUnit.NANOSECONDS.convert(limits.idle());
+        for (Slot slot : slots.values()) {
+            V value = slot.value;
+            if (value != null && System.nanoTime() - value.usedAt >= idle) {
+                unload(slot, false);
+            }
+        }
+        boolean hasUnloaded = true;
+        while (hasUnloaded && bytes.get() > limits.bytes() && size() > 1) {
+            hasUnloaded = unloadOne(false) || unloadOne(true);
+        }
+    }
+
+    /** Whether a key is loaded or being loaded. */
+    public boolean contains(K key) {
+        return slots.containsKey(key);
+    }
+
+    /** Returns the loaded value of a key, or null. It is not held, and may be stale. */
+    public @Nullable V peek(K key) {
+        Slot slot = slots.get(key);
+        return slot == null ? null : slot.value;
+    }
+
+    /** Returns the loaded values. They are not held, and may be stale. */
+    public List<V> values() {
+        List<V> values = new ArrayList<>();
+        for (Slot slot : slots.values()) {
+            V value = slot.value;
+            if (value != null) {
+                values.add(value);
+            }
+        }
+        return values;
+    }
+
+    /** Returns the number of loaded values. */
+    public int size() {
+        synchronized (loaded) {
+            return loaded.size();
+        }
+    }
+
+    /** Returns the size of the values that are loaded or being loaded. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** Refuses further uses, and waits briefly for those that have begun. */
+    public void refuseUses() {
+        isClosed = true;
+        long start = System.nanoTime();
+        for (V value : values()) {
+            while (value.holders.get() > 1 && System.nanoTime() - start < DRAIN_NANOS) {
+                LockSupport.parkNanos(WAIT_NANOS);
+            }
+        }
+    }
+
+    /** Refuses further uses, and closes each value when its last user has left, confirmed or not. */
+    public void close() {
+        isClosed = true;
+        for (Slot slot : slots.values()) {
+            slot.lock.lock();
+            try {
+                V value = slot.value;
+                remove(slot);
+                if (value != null) {
+                    value.uncount();
+                    value.drop();
+                }
+            } finally {
+                slot.lock.unlock();
+            }
+        }
+    }
+}

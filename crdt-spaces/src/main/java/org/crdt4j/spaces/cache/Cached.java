@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.cache;
+
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A value of a {@link Cache}. Thread-safe. */
+public abstract class Cached {
+
+    private final Cache<?, ?> cache;
+
+    /* The users, and one for the cache itself. At 0 no user is admitted. */
+    final AtomicInteger holders = new AtomicInteger(1);
+
+    volatile long usedAt = System.nanoTime();
+
+    /* whether it was used again since the cache last looked for something to unload */
+    volatile boolean isWanted;
+
+    private long bytes;
+    private boolean isGone;
+
+    /** Creates a value that counts towards the budget of a cache. */
+    protected Cached(Cache<?, ?> cache) {
+        this.cache = cache;
+    }
+
+    /** Whether it must be replaced before the next use. Must be quick, and stay true. */
+    protected abstract boolean isStale();
+
+    /** Whether the log has all its changes. Must not block. Only called while nobody uses the value. */
+    protected abstract boolean isConfirmed();
+
+    /** Returns a future that completes when the log has all its changes. */
+    protected abstract Future<?> confirmation();
+
+    /** Called once, after it has left the cache and its last user has released it. Must not run code of the application. */
+    protected abstract void close();
+
+    /** Sets how much of the budget it takes. */
+    public final synchronized void resize(long newBytes) {
+        if (!isGone) {
+            cache.bytes.addAndGet(newBytes - bytes);
+            bytes = newBytes;
+        }
+    }
+
+    /** Takes it out of the budget for good. */
+    final synchronized void uncount() {
+        resize(0);
+        isGone = true;
+    }
+
+    final boolean tryHold() {
+        for (int before = holders.get(); before > 0; before = holders.get()) {
+            if (holders.compareAndSet(before, before + 1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    final void drop() {
+        if (holders.decrementAndGet() == 0) {
+            close();
+        }
+    }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.LocalEvent;
+import org.crdt4j.replica.Replica;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of a replica that its log lacks. They are numbered in order. If many wait, they are folded into the present state of the
+ * objects that they changed, so an outage costs memory for the state and not for each change. Thread-safe.
+ */
+public final class Unconfirmed {
+
+    /* The thread that writes to the log never needs the replica's lock, which the application may hold for long. */
+
+    private static final long FOLD_BYTES = 256 << 10;
+    private static final Duration UNLIMITED = Duration.ofDays(365);
+
+    /**
+     * What the log lacks.
+     *
+     * @param number the number of the last change, for {@link #confirm}
+     * @param messages the messages, in the order in which they are to be applied
+     */
+    public record Batch(long number, List<byte[]> messages) {}
+
+    /* The origin is null for changes of other replicas, which are never folded. */
+    private record Change(long number, @Nullable ReplicaId origin, long last, List<byte[]> messages) {}
+
+    private final Replica replica;
+    private final Runnable changed;
+    private final Confirmations confirmations;
+
+    /* Held while an event is taken or the changes are folded; before the replica's lock and this object's. */
+    private final ReentrantLock taking = new ReentrantLock();
+
+    /* guarded by taking: the version that the last fold covers */
+    private VersionVector folded = VersionVector.empty();
+    private volatile long dropped;
+
+    /* guarded by this */
+    private final ArrayList<Change> changes = new ArrayList<>(0);
+    private long numbers;
+    private long bytes;
+    private long foldAt = FOLD_BYTES;
+
+    /* for each identity under which the replica has written, the last event that the log has */
+    private Map<ReplicaId, Long> stored = Map.of();
+
+    /**
+     * Creates an instance; {@link #take} has to get the replica's local events.
+     *
+     * @param changed called without a lock when there is a new change
+     * @param receipts completes the futures
+     */
+    public Unconfirmed(Replica replica, Runnable changed, Executor receipts) {
+        this.replica = replica;
+        this.changed = changed;
+        this.confirmations = new Confirmations(0, receipts);
+    }
+
+    /** Records up to which event the log has those of an identity, before the replica resumes it. */
+    public synchronized void setStored(ReplicaId identity, long event) {
+        if (stored.isEmpty() || (stored.size() == 1 && stored.containsKey(identity))) {
+            stored = Map.of(identity, event);
+        } else {
+            stored = new HashMap<>(stored);
+            stored.put(identity, event);
+        }
+    }
+
+    /** Adds a local event; for {@link Replica#onLocalEvent}. */
+    public void take(LocalEvent event) {
+        taking.lock();
+        try {
+            if (folded.covers(event.origin(), event.last())) {
+                return;
+            }
+            own(event.origin());
+            if (!event.isWhole() || hasMissed() || add(event.origin(), event.last(), List.of(event.message()))) {
+                fold();
+            }
+        } finally {
+            taking.unlock();
+        }
+        changed.run();
+    }
+
+    /** Adds changes of other replicas. Call it before the replica gets them, so that they precede the events that build on them. */
+    public void add(List<byte[]> messages) {
+        add(null, 0, List.copyOf(messages));
+        changed.run();
+    }
+
+    /* returns whether it is time to fold */
+    private synchronized boolean add(@Nullable ReplicaId origin, long last, List<byte[]> messages) {
+        changes.add(new Change(++numbers, origin, last, messages));
+        bytes += Replay.size(messages);
+        return bytes > foldAt;
+    }
+
+    private synchronized void own(ReplicaId identity) {
+        if (!stored.containsKey(identity)) {
+            setStored(identity, 0);
+        }
+    }
+
+    private boolean hasMissed() {
+        return replica.listenerCalls().dropped() != dropped;
+    }
+
+    /** Makes up for events that the replica has dropped because they came too fast. Call it after a change, without the replica's lock. */
+    public void catchUp() {
+        if (!hasMissed()) {
+            return;
+        }
+        taking.lock();
+        try {
+            if (hasMissed()) {
+                fold();
+            }
+        } finally {
+            taking.unlock();
+        }
+        changed.run();
+    }
+
+    private void fold() {
+        long droppedBefore = replica.listenerCalls().dropped();
+        ReplicaId identity = replica.id();
+        own(identity);
+        VersionVector version = replica.version();
+        List<byte[]> messages = new ArrayList<>();
+        replica.messagesSince(inLog(version)).forEachRemaining(messages::add);
+        synchronized (this) {
+            changes.removeIf(change -> change.origin != null);
+            add(identity, version.get(identity), messages);
+            recount();
+            foldAt = FOLD_BYTES + 2 * bytes;
+        }
+        folded = version;
+        dropped = droppedBefore;
+    }
+
+    /* All events of others have come from the log, or precede the fold in it. */
+    private synchronized VersionVector inLog(VersionVector version) {
+        Map<ReplicaId, Long> entries = new HashMap<>();
+        version.forEach((origin, event) -> {
+            long known = stored.getOrDefault(origin, event);
+            if (known > 0) {
+                entries.put(origin, known);
+            }
+        });
+        return VersionVector.copyOf(entries);
+    }
+
+    private void recount() {
+        bytes = 0;
+        for (Change change : changes) {
+            bytes += Replay.size(change.messages);
+        }
+    }
+
+    /** Returns what the log lacks, or null. It is returned again until it is confirmed. */
+    public synchronized @Nullable Batch batch() {
+        if (changes.isEmpty()) {
+            return null;
+        }
+        List<byte[]> messages = new ArrayList<>(changes.size());
+        changes.forEach(change -> messages.addAll(change.messages));
+        return new Batch(numbers, messages);
+    }
+
+    /** Records that the log has a batch. */
+    public void confirm(Batch batch) {
+        synchronized (this) {
+            int count = 0;
+            Change own = null;
+            while (count < changes.size() && changes.get(count).number <= batch.number) {
+                Change change = changes.get(count++);
+                own = change.origin == null ? own : change;
+            }
+            if (own != null && own.origin != null) {
+                setStored(own.origin, own.last);
+            }
+            changes.subList(0, count).clear();
+            recount();
+            if (changes.isEmpty()) {
+                changes.trimToSize();
+                foldAt = FOLD_BYTES;
+            }
+        }
+        confirmations.confirm(batch.number);
+    }
+
+    /** Returns a future that completes when the log has all changes so far. The caller must not hold the replica's lock. */
+    public CompletableFuture<Void> confirmation() {
+        boolean isInterrupted = false;
+        while (!hasAllEvents(UNLIMITED)) {
+            isInterrupted |= Thread.interrupted();
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        catchUp();
+        synchronized (this) {
+            return confirmations.of(numbers);
+        }
+    }
+
+    /** Whether the log has all changes so far. Does not block. */
+    public boolean isConfirmed() {
+        return hasAllEvents(Duration.ZERO) && !hasMissed() && isEmpty();
+    }
+
+    /* another thread may still be passing the events on */
+    private boolean hasAllEvents(Duration timeout) {
+        try {
+            return replica.listenerCalls().awaitPushes(timeout);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Whether no change that was taken is waiting. */
+    public synchronized boolean isEmpty() {
+        return changes.isEmpty();
+    }
+
+    /** Returns the size of the waiting messages. */
+    public synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Fails the futures of all changes that are not confirmed, now and later. */
+    public void fail(RuntimeException reason) {
+        confirmations.fail(reason);
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.faults;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+
+/** The line from one process to a real store. It can hold a call, lose its answer, or be cut. Closing it leaves the store open. */
+public final class Line {
+
+    /** A call that is held. */
+    public static final class Held {
+        private final CompletableFuture<Void> arrived = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
+
+        public void awaitArrival() {
+            arrived.orTimeout(2, TimeUnit.MINUTES).join();
+        }
+
+        public void resume() {
+            verdict.complete(true);
+        }
+
+        public void fail() {
+            verdict.complete(false);
+        }
+
+        private void pass() {
+            arrived.complete(null);
+            if (!verdict.orTimeout(2, TimeUnit.MINUTES).join()) {
+                throw new StoreException("the connection broke", null);
+            }
+        }
+    }
+
+    private final Map<String, Held> before = new ConcurrentHashMap<>();
+    private final Map<String, Held> after = new ConcurrentHashMap<>();
+    private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
+    private volatile Store real;
+    private volatile Store.Lease lease;
+    private volatile boolean isCut;
+    private volatile boolean isDeaf;
+    private volatile Store.Subscription hints = () -> {};
+
+    public Line(Store real) {
+        this.real = real;
+    }
+
+    /** Waits for a condition, with a limit of minutes. */
+    public static void until(BooleanSupplier condition) {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError("the condition did not become true");
+            }
+            LockSupport.parkNanos(500_000);
+        }
+    }
+
+    public Store store() {
+        return proxy(Store.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("close")) {
+                hints.close();
+                return null;
+            } else if (method.getName().equals("listen")) {
+                hints = isDeaf ? hints : real.listen((Store.Listener) arguments[0]);
+                return hints;
+            }
+            Object result = call(real, method, arguments);
+            if (result instanceof Store.Lease taken) {
+                lease = taken;
+                return behindLine(taken);
+            }
+            return result instanceof Optional<?> idle ? idle.map(each -> behindLine((Store.Lease) each)) : result;
+        });
+    }
+
+    private Store.Lease behindLine(Store.Lease taken) {
+        return proxy(
+                Store.Lease.class,
+                (proxy, method, arguments) ->
+                        method.getName().equals("identity") ? taken.identity() : call(taken, method, arguments));
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private Object call(Object target, Method method, Object[] arguments) throws Throwable {
+        String name = method.getName();
+        calls.computeIfAbsent(name, key -> new AtomicInteger()).incrementAndGet();
+        Optional.ofNullable(before.remove(name)).ifPresent(Held::pass);
+        if (isCut) {
+            throw new StoreException("the line is cut", null);
+        }
+        try {
+            Object result = method.invoke(target, arguments);
+            Optional.ofNullable(after.remove(name)).ifPresent(Held::pass);
+            return result;
+        } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    /** Holds the next call of a method before the store gets it. */
+    public Held holdBefore(String method) {
+        Held held = new Held();
+        before.put(method, held);
+        return held;
+    }
+
+    /** Holds the answer to the next call of a method. */
+    public Held holdAfter(String method) {
+        Held held = new Held();
+        after.put(method, held);
+        return held;
+    }
+
+    public int calls(String method) {
+        return calls.computeIfAbsent(method, key -> new AtomicInteger()).get();
+    }
+
+    public void cut() {
+        isCut = true;
+    }
+
+    public void mend() {
+        isCut = false;
+    }
+
+    /** Passes no notifications on; to be called before the spaces are opened. */
+    public Line deaf() {
+        isDeaf = true;
+        return this;
+    }
+
+    /** Frees the identity of the process without telling it, as the end of its lease does for the next process that starts. */
+    public void loseLease() {
+        lease.release();
+    }
+
+    /** Leads further calls to another store. The lease stays with the first. */
+    public void leadTo(Store other) {
+        real = other;
+    }
+}
