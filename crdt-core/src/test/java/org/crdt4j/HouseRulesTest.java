@@ -65,6 +65,7 @@ final class HouseRulesTest {
             Map.entry("write", 7),
             Map.entry("exchange", 8),
             Map.entry("compaction", 9),
+            Map.entry("expiry", 9),
             Map.entry("identity", 9),
             Map.entry("repair", 9),
             Map.entry("upload", 9),

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
@@ -38,15 +40,16 @@ import org.jspecify.annotations.Nullable;
  * replica's own monotonic clock. Clocks are never compared. The entries of a disconnected owner expire at each of the other replicas at its
  * own time, and return with the first renewal that arrives. Expiry does not change the state, is not sent, and is not visible to other
  * replicas. For this object <b>time passes only in {@link #expire}</b>, so the visible value and the reported changes always agree: call it
- * as often as expiry has to be detected. A replica that sees an entry for the first time gives it a whole lease, also after a restart.
+ * as often as expiry has to be detected. An object that sees an entry for the first time gives it a whole lease. A {@code Replica} with a node
+ * lets time pass by itself, and removes what has expired.
  * Leases do not run while a machine is suspended, since no renewal can reach it. After it resumes, an owner that has left meanwhile stays
  * visible for the rest of the lease, and an active owner has that long to renew.
  *
  * <p>Deltas may arrive in any order, late, repeatedly and with gaps. Putting, renewing, removing, and joining a delta of one key take O(log
  * n); {@link #expire} and {@link #removeExpired} take O(log n) for each expired entry; joining a whole state takes O(keys of both). An
  * expired entry stays in the state until it is removed. A removed entry stays as a tombstone until {@link #compact} is called with a
- * version that shows that every replica has seen it. Inside an observed-remove map nothing expires, since only a live object tracks its
- * leases. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
+ * version that shows that every replica has seen it. Inside an observed-remove map, entries only expire in a {@code
+ * Replica}. Keys need {@code equals} and {@code hashCode}; keys and values must be immutable. Not thread-safe.
  *
  * <p>Gray, Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989.
  */
@@ -61,6 +64,8 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
      * shortest of them may have run out, so the copy in a transaction and the child of a map need not visit them. */
 
     private static final int FEW = 64;
+    private static final int UNREPORTED_BEFORE_FIRST_CALL = 256;
+    private static final int UNREPORTED = 100_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private static final CausalType<
@@ -84,6 +89,10 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /* The keys whose newest write has expired, with that write. Unlike the watches, this can be counted and shared with snapshots. A copy has no watches for the keys that it inherits here. */
     private DotMap<K, DotSet> hidden = DotMap.empty();
     private @Nullable Owner hiddenOwner;
+
+    /* The keys that have expired outside expire(), for its next call. There are few unless it is in use, since that call may never come. */
+    private final Set<K> unreported = new LinkedHashSet<>();
+    private boolean isAsked;
 
     /* the entries whose leases began at one time */
     private record Unwatched<K, V>(DotMap<K, DotFun<Stamped<Leased<V>>>> entries, long sinceNanos) {}
@@ -277,6 +286,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             long lease = present.get().leaseMillis() * NANOS_PER_MILLI;
             Watch<K> begun = new Watch<>(key, write, beginOfLease(key, write) + lease);
             unhide(key, watches.put(key, begun));
+            unreported.remove(key);
             queue.add(begun);
             dropOutdated();
         }
@@ -311,10 +321,76 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     /**
      * Advances time: hides the entries whose lease has run out, and reports them to the observer.
      *
-     * @return the keys whose entries have expired since the previous call
+     * @return the keys whose entries have expired since the previous call, including those that another replica has removed as expired
      */
     public Set<K> expire() {
+        Set<K> gone = hideExpired(replicaContext().monotonicNanos());
+        gone.addAll(unreported);
+        unreported.clear();
+        isAsked = true;
+        return Collections.unmodifiableSet(gone);
+    }
+
+    /**
+     * Advances time for a replica, and removes the expired entries once one of them was written here or has been expired for a grace.
+     *
+     * @param graceNanos how long to leave the removal to the author of a write
+     */
+    @InternalApi
+    public void elapse(long graceNanos) {
         long now = replicaContext().monotonicNanos();
+        hideExpired(now).forEach(this::reportLater);
+        boolean isDue = hidden.keys().stream()
+                .map(watches::get)
+                .anyMatch(watch -> watch == null || isOwn(watch) || now - watch.deadline >= graceNanos);
+        if (isDue) {
+            removeExpired();
+        }
+    }
+
+    /** {@return the nanoseconds after which {@link #elapse} may have work, empty if it has none before the next change} */
+    @InternalApi
+    public Optional<Long> nanosUntilDue() {
+        if (!hidden.isEmpty() || !allWatched) {
+            return Optional.of(0L);
+        }
+        return Optional.ofNullable(queue.peek())
+                .map(next -> next.deadline - replicaContext().monotonicNanos());
+    }
+
+    /**
+     * Shortens each lease by the time since its write, for a map that was restored from a storage.
+     *
+     * @param nowMillis the time of the wall clock
+     * @param skewMillis how far the clock of another replica may be behind
+     * @return this map
+     */
+    @InternalApi
+    public ExpiringMap<K, V> resume(long nowMillis, long skewMillis) {
+        watches.replaceAll((key, watch) -> {
+            long since = Math.max(
+                    0, nowMillis - LastWriterWins.latest(store().get(key)).millis());
+            long passed = Math.min(since - (isOwn(watch) ? 0 : skewMillis), Leased.MAX_LEASE.toMillis());
+            return passed <= 0 || watch.expired
+                    ? watch
+                    : new Watch<>(key, watch.write, watch.deadline - passed * NANOS_PER_MILLI);
+        });
+        queue.clear();
+        queue.addAll(watches.values());
+        return this;
+    }
+
+    private boolean isOwn(Watch<K> watch) {
+        return watch.write.replica().equals(replicaContext().replica());
+    }
+
+    private void reportLater(K key) {
+        if (unreported.add(key) && unreported.size() > (isAsked ? UNREPORTED : UNREPORTED_BEFORE_FIRST_CALL)) {
+            unreported.remove(unreported.iterator().next());
+        }
+    }
+
+    private Set<K> hideExpired(long now) {
         watchAll(now);
         Set<K> gone = new HashSet<>();
         RegisterChange.Collector<K, V> changes = new RegisterChange.Collector<>();
@@ -332,7 +408,7 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
             }
         }
         report(changes.change());
-        return Collections.unmodifiableSet(gone);
+        return gone;
     }
 
     /* also drops the watches of keys that an observed remove has taken away */
@@ -389,6 +465,10 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
 
     @Override
     protected void joined(K key, @Nullable DotFun<Stamped<Leased<V>>> after) {
+        Watch<K> watch = after == null || after.isEmpty() ? watches.get(key) : null;
+        if (watch != null && !watch.expired) {
+            reportLater(key); // it has expired elsewhere first
+        }
         watch(key, after);
     }
 

@@ -15,7 +15,7 @@ import org.crdt4j.crdt.WireOutput;
  */
 public record Leased<V>(V value, long leaseMillis) {
 
-    /** The longest lease. Leases restart with each process, so a longer one would hardly ever run out. */
+    /** The longest lease. */
     public static final Duration MAX_LEASE = Duration.ofDays(366);
 
     /** Refuses null and a lease that is out of range. */

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
@@ -29,6 +30,7 @@ import org.crdt4j.replica.exchange.Reception;
 import org.crdt4j.replica.exchange.RefusedByPeers;
 import org.crdt4j.replica.exchange.RefusedHere;
 import org.crdt4j.replica.exchange.Waiters;
+import org.crdt4j.replica.expiry.Expiry;
 import org.crdt4j.replica.identity.ForkGuard;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 import org.crdt4j.replica.identity.UnconfirmedEvents;
@@ -98,6 +100,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Introductions introductions;
     private final Updates updates;
     private final Upkeep upkeep;
+    private final Expiry expiry;
     private final ClockCorrection clock;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
@@ -147,7 +150,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
-        upkeep = Upkeep.inOrder(clock, retention, retirement, retirement.handover(), rights, conflicts, journal);
+        expiry = new Expiry(state, updates, journal, time, builder.timesToLive);
+        upkeep =
+                Upkeep.inOrder(clock, expiry, retention, retirement, retirement.handover(), rights, conflicts, journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
@@ -185,6 +190,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
         restore(builder.storage, assemblies);
+        expiry.opened(builder.maxSkew);
     }
 
     private Listeners newListeners() {
@@ -326,7 +332,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /**
      * Returns a message that summarises this replica's state. Sending it to a peer at intervals is enough to bring every change to every
-     * replica. Also drops objects that have been empty for longer than the retention.
+     * replica. Also removes what has expired, and drops objects that have been empty for longer than the retention.
      */
     public byte[] digest() {
         return replicaLock.changing(
@@ -485,6 +491,44 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
+     * Removes the entries of expiring maps whose lease has run out, and the objects whose {@linkplain ReplicaBuilder#timeToLive time to live}
+     * is over. Listeners are told. It takes time only for what has changed or expired.
+     *
+     * <p>A node does this by itself. Without one, call it as often as expiry has to be noticed, once the replica has the changes of the others.
+     *
+     * @throws IllegalStateException inside an update or a query, or if the replica is closed
+     */
+    public void expire() {
+        boolean isLeft = true;
+        while (isLeft) {
+            isLeft = replicaLock.changing(
+                    () -> {
+                        boolean more = expiry.expireNow();
+                        objects.finishUpdate();
+                        return more;
+                    },
+                    true);
+        }
+    }
+
+    /** Does the work that is due by now, unless the replica is closed. A node calls it ten times a second. */
+    @InternalApi
+    public void tick() {
+        try {
+            replicaLock.changing(
+                    () -> {
+                        upkeep.onTick();
+                        return objects.finishUpdate();
+                    },
+                    true);
+        } catch (IllegalStateException failure) {
+            if (replicaLock.isOpen()) {
+                throw failure;
+            }
+        }
+    }
+
+    /**
      * Retires a permanently lost replica and its earlier incarnations, which removes them from the versions. No other replica has to agree
      * or be reachable. None of its changes is lost or counted twice, even if it arrives late.
      *
@@ -581,7 +625,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /** Closes the storage. Handles can still be read. Closing twice has no effect. */
     @Override
     public void close() {
-        replicaLock.close(waiters::wakeAll);
+        replicaLock.close(() -> {
+            expiry.beforeClose();
+            waiters.wakeAll();
+        });
     }
 
     ReplicaLog log() {

@@ -4,7 +4,9 @@ package org.crdt4j.replica;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -28,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** Builds a {@link Replica}; see {@link Replica#builder}. */
 public final class ReplicaBuilder {
 
+    private static final Duration LONGEST_TIME_TO_LIVE = Duration.ofDays(3660);
+
     final String name;
+    final Map<String, Duration> timesToLive = new HashMap<>();
     final List<CrdtType<?, ?, ?>> types = new ArrayList<>();
 
     @Nullable
@@ -158,6 +163,30 @@ public final class ReplicaBuilder {
     public ReplicaBuilder retention(Duration newRetention) {
         Duration longest = Duration.ofMillis(Long.MAX_VALUE);
         retention = newRetention.compareTo(longest) < 0 ? newRetention : longest;
+        return this;
+    }
+
+    /**
+     * Deletes each object whose name begins with a prefix when it has not changed for some time. Reading is no change.
+     *
+     * <pre>{@code
+     * Replica.builder("eu").timeToLive("cart/", Duration.ofDays(30)).open();
+     * }</pre>
+     *
+     * <p>A node does this by itself; without one, call {@link Replica#expire}. The deletion is an ordinary {@linkplain ReplicatedObject#delete
+     * delete}: it reaches all replicas and their listeners, and a concurrent change survives it. The time goes on over restarts. Operation-based
+     * objects and types that cannot be deleted do not expire.
+     *
+     * @param prefix the prefix of the names; if several fit, the longest counts. Give all replicas the same settings
+     * @param time from a millisecond to ten years, and well above the time that a change takes to reach all replicas
+     * @throws IllegalArgumentException if the time is out of range
+     */
+    public ReplicaBuilder timeToLive(String prefix, Duration time) {
+        Objects.requireNonNull(prefix, "prefix");
+        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST_TIME_TO_LIVE) > 0) {
+            throw new IllegalArgumentException("a time to live must be from a millisecond to ten years: " + time);
+        }
+        timesToLive.put(prefix, time);
         return this;
     }
 

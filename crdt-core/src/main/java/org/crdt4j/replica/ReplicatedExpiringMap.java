@@ -13,7 +13,8 @@ import org.crdt4j.map.ExpiringMap;
 
 /**
  * A handle of a map whose entries expire unless they are renewed, for instance for presence information. The newest write of a key wins.
- * Entries only expire in {@link #expire}, by the replica's own {@linkplain ReplicaBuilder#ticker monotonic clock}. Thread-safe. See
+ * A node lets entries expire by itself, by the replica's {@linkplain ReplicaBuilder#ticker monotonic clock}: listeners are told, and the
+ * entries are removed at all replicas. Without a node, call {@link Replica#expire} at intervals. Thread-safe. See
  * {@link ExpiringMap}.
  *
  * @param <K> the keys; they must be immutable, of a class that the codec knows, and have {@code equals} and {@code hashCode}
@@ -70,18 +71,22 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     }
 
     /**
-     * Hides, at this replica, the entries whose lease has run out, and notifies the listeners. Call it as often as expiry has to be
-     * noticed.
+     * Removes the entries whose lease has run out now, and notifies the listeners. Puts and renewals that have not arrived here stay. A node
+     * does this by itself.
      *
-     * @return the keys that have expired since the previous call
+     * @return the keys that have expired since the previous call, here or at a peer. Of those that were removed before this call, it has the
+     * last 100,000, and the first call has the last 256; a listener gets all
      */
     public Set<K> expire() {
-        return object.change(ExpiringMap::expire);
+        return object.change(map -> {
+            Set<K> expired = map.expire();
+            map.removeExpired();
+            return expired;
+        });
     }
 
     /**
-     * Removes the entries that have expired here from all replicas, to free their memory. Puts and renewals that have not arrived here
-     * stay.
+     * Removes the entries that have expired here from all replicas. A node does this within two seconds, and {@link #expire} at once.
      */
     public void removeExpired() {
         object.update(ExpiringMap::removeExpired);

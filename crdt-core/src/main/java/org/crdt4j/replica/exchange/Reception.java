@@ -109,6 +109,9 @@ public final class Reception {
             refusedByPeers.receive(notice);
             return Reactions.NOTHING;
         }
+        if (message instanceof Message.Pull) {
+            upkeep.beforeAnswer();
+        }
         Consumer<Message> store = journal.keepsNothing()
                 ? applied -> {}
                 : applied -> journal.append(() -> applied == message ? incoming.bytes() : replies.encode(applied));

@@ -51,6 +51,7 @@ public final class ObjectStore {
     private @Nullable Set<String> changedRivals;
 
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
+    private Consumer<ObjectEntry<?, ?, ?>> followers = entry -> {};
 
     ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts) {
         this.contexts = contexts;
@@ -60,6 +61,11 @@ public final class ObjectStore {
     /** Sets the action that connects each new live object to its listeners. */
     public void observeBy(Consumer<ObjectEntry<?, ?, ?>> action) {
         observing = action;
+    }
+
+    /** Adds an action that receives each object after a change. It runs within that change, so it should only take a note. */
+    public void onChange(Consumer<ObjectEntry<?, ?, ?>> action) {
+        followers = followers.andThen(action);
     }
 
     /** Observes the changes of an object, if there is a listener for its name. */
@@ -216,6 +222,7 @@ public final class ObjectStore {
     void changed(ObjectEntry<?, ?, ?> entry) {
         fingerprints.changed(entry);
         noteIfRival(entry.name());
+        followers.accept(entry);
         if (entry.isInternal) {
             internalChanges++;
         }

@@ -21,6 +21,7 @@ public final class ReplicaCounters {
 
     /* only the last one, so that invented replicas cannot fill the memory */
     private volatile VersionVector peerVersion = VersionVector.empty();
+    private long comparisons;
 
     public void add(Metric what) {
         add(what, 1);
@@ -74,6 +75,12 @@ public final class ReplicaCounters {
     /** Records the latest version received from any peer. */
     public void peerVersion(VersionVector version) {
         peerVersion = version;
+        comparisons++;
+    }
+
+    /** Returns how often a peer has told its version. */
+    public long comparisons() {
+        return comparisons;
     }
 
     /** Returns the latest version received from any peer. */

@@ -16,6 +16,12 @@ public interface Upkeep {
     /** Called before the application gets the changes since a version. It may never ask for a digest. */
     default void beforeDeltas() {}
 
+    /** Called before the pull of a peer is answered. */
+    default void beforeAnswer() {}
+
+    /** Called ten times a second by a node, with or without peers, so it must cost next to nothing if there is no work. */
+    default void onTick() {}
+
     /** Returns an upkeep that calls several in order. */
     static Upkeep inOrder(Upkeep... all) {
         return new Upkeep() {
@@ -44,6 +50,20 @@ public interface Upkeep {
             public void beforeDeltas() {
                 for (Upkeep each : all) {
                     each.beforeDeltas();
+                }
+            }
+
+            @Override
+            public void beforeAnswer() {
+                for (Upkeep each : all) {
+                    each.beforeAnswer();
+                }
+            }
+
+            @Override
+            public void onTick() {
+                for (Upkeep each : all) {
+                    each.onTick();
                 }
             }
         };

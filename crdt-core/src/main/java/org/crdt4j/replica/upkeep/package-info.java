@@ -12,7 +12,7 @@
  *   <li>Upkeep runs under the replica's lock, when the change that it follows is complete. It may make events of its own, which no
  *       upkeep follows.
  *   <li>The order is that of the list. The journal is last, so that a snapshot has what the others have changed.
- *   <li>There is no thread and no timer. Periodic work runs when the transport asks for a digest.
+ *   <li>There is no thread and no timer. Periodic work runs when the transport asks for a digest, and with the ticks of a node.
  * </ul>
  */
 @NullMarked

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an {@link Engine}: provides the time, serialises the calls, performs the actions, and owns all threads of a node: one accepts
- * connections, one waits for deadlines, one calls listeners, and each connection has a reader and a writer. A dialing thread becomes the
+ * connections, one waits for deadlines, one lets time pass for the replica, one calls listeners, and each connection has a reader and a writer. A dialing thread becomes the
  * reader.
  *
  * <p>The lock is held for bookkeeping only, never while data is sent, the replica works, or a listener is called.
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Driver {
     /** The pause after a failure that could recur at once. */
     private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private static final Duration TICK = Duration.ofMillis(100);
 
     private final NodeSetup setup;
     private final long origin;
@@ -56,6 +59,7 @@ final class Driver {
     private final Identity identity;
     private Transport.@Nullable Endpoint endpoint;
     private final AtomicBoolean failed = new AtomicBoolean();
+    private final CountDownLatch closing = new CountDownLatch(1);
     private volatile boolean leaving;
     private boolean stopped;
     private long timerDueAt = Long.MAX_VALUE;
@@ -84,6 +88,7 @@ final class Driver {
         step((engine, now) -> engine.members().listensAt(told));
         spawn(() -> accept(bound));
         spawn(this::keepTime);
+        spawn(this::tickReplica);
         return bound;
     }
 
@@ -106,6 +111,7 @@ final class Driver {
     /** Closes the connections regularly as far as the time allows, then by force, and waits for the threads. */
     void close(boolean forGood) {
         leaving = true;
+        closing.countDown();
         step(forGood ? Engine::leaveForGood : Engine::leave);
         closeEndpoint();
         awaitConnections(setup.config().timers().close());
@@ -274,6 +280,19 @@ final class Driver {
                 // Without this thread no member would be dialed, pinged or compared any more.
                 log.defect("keeping the time", e);
                 running = !awaitUntil(PAUSE, () -> stopped);
+            }
+        }
+    }
+
+    /* Not on the thread of the deadlines: this waits for the replica's lock and its disk, which must not delay pings. */
+    private void tickReplica() {
+        while (closing.getCount() > 0) {
+            try {
+                if (!closing.await(TICK.toNanos(), TimeUnit.NANOSECONDS)) {
+                    participant().tick();
+                }
+            } catch (InterruptedException | RuntimeException e) {
+                isDefect("the upkeep of the replica", e);
             }
         }
     }

@@ -34,6 +34,9 @@ interface Participant {
         return Optional.empty();
     }
 
+    /** Does the work that is due by now, such as the expiry of leases. */
+    default void tick() {}
+
     Reaction receive(byte[] message);
 
     /** Processes the first message, and as many of the following ones as it likes; returns the reactions to them. */
@@ -91,6 +94,11 @@ interface Participant {
         @Override
         public Optional<byte[]> audit() {
             return replica.audit();
+        }
+
+        @Override
+        public void tick() {
+            replica.tick();
         }
 
         @Override

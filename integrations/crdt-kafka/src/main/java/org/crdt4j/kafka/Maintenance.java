@@ -15,6 +15,7 @@ final class Maintenance implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final long PAUSE_MILLIS = 200;
+    private static final long EXPIRE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long COLLECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Shards shards;
@@ -22,6 +23,7 @@ final class Maintenance implements Runnable {
     private final boolean hadEarlierProcess;
     private volatile boolean closed;
     private final Semaphore wanted = new Semaphore(0);
+    private long expiredAt = System.nanoTime();
     private long collectedAt = System.nanoTime();
     private boolean failing;
     final AtomicLong bundles = new AtomicLong();
@@ -55,6 +57,7 @@ final class Maintenance implements Runnable {
             }
             attempt("a shard cannot be opened again", shards::reopenDisplaced);
             attempt("shards cannot be closed", shards::trim);
+            expire();
             collect();
             await(isDone);
         }
@@ -67,6 +70,17 @@ final class Maintenance implements Runnable {
         bundles.incrementAndGet();
         if (shard.outbox().isBehind()) {
             wake();
+        }
+    }
+
+    private void expire() {
+        if (System.nanoTime() - expiredAt > EXPIRE_NANOS) {
+            expiredAt = System.nanoTime();
+            for (Shard shard : shards.all()) {
+                if (!closed && !shard.isDisplaced()) {
+                    attempt("what has expired cannot be removed", shard.replica::expire);
+                }
+            }
         }
     }
 

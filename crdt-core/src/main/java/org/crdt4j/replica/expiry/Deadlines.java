@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.expiry;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** One deadline for each key. All operations take O(log n). Times are nanoseconds since the replica was opened. */
+final class Deadlines<K> {
+
+    private record Deadline<K>(K key, long at, long number) {}
+
+    private final Comparator<Deadline<K>> order =
+            Comparator.<Deadline<K>>comparingLong(Deadline::at).thenComparingLong(Deadline::number);
+    private final Map<K, Deadline<K>> byKey = new HashMap<>();
+    private final NavigableSet<Deadline<K>> own = new TreeSet<>(order);
+    private final NavigableSet<Deadline<K>> ofOthers = new TreeSet<>(order);
+    private long numbers;
+
+    /** Sets a deadline. Unless it belongs to a write of this replica, it is due after a grace. */
+    void set(K key, long at, boolean isOwn) {
+        cancel(key);
+        Deadline<K> deadline = new Deadline<>(key, at, numbers++);
+        byKey.put(key, deadline);
+        (isOwn ? own : ofOthers).add(deadline);
+    }
+
+    void cancel(K key) {
+        Deadline<K> deadline = byKey.remove(key);
+        if (deadline != null && !own.remove(deadline)) {
+            ofOthers.remove(deadline);
+        }
+    }
+
+    /** Removes and returns a key that is due; null if there is none. */
+    @Nullable
+    K poll(long now, long grace) {
+        K key = first(own, now);
+        key = key == null ? first(ofOthers, now - grace) : key;
+        if (key != null) {
+            cancel(key);
+        }
+        return key;
+    }
+
+    private @Nullable K first(NavigableSet<Deadline<K>> queue, long latest) {
+        return queue.isEmpty() || queue.first().at > latest ? null : queue.first().key;
+    }
+}

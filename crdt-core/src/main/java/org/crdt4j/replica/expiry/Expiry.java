@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.expiry;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.map.ExpiringMap;
+import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
+import org.crdt4j.replica.store.ReplicaCounters;
+import org.crdt4j.replica.store.ReplicaSettings;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.write.Updates;
+
+/** Follows the changes of objects, and removes what has expired. Guarded by the replica's lock. */
+public final class Expiry implements Upkeep {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    /* the objects or nested entries of one round, so that updates do not wait long */
+    private static final int PORTION = 1_000;
+
+    private static final double SHORTEST_GRACE_NANOS = 0.25e9;
+    private static final double LONGEST_GRACE_NANOS = 2e9;
+
+    /* the logarithm of the largest cluster whose graces are still well apart */
+    private static final double SPREAD = 7;
+
+    private final ReplicaSettings settings;
+    private final LocalIdentity identity;
+    private final ReplicaCounters counters;
+    private final Journal journal;
+    private final InstantSource time;
+    private final long origin;
+    private final Leases leases;
+    private final NestedLeases nested;
+    private final Contact contact;
+
+    /* the longest prefix first */
+    private final List<Lifetime> lifetimes;
+
+    private long lastOwnEvent;
+    private boolean isDriven;
+
+    /* the changes since the last round; a round does more than that, so it keeps up however rare rounds are */
+    private int changes;
+
+    public Expiry(
+            ReplicaState state,
+            Updates updates,
+            Journal journal,
+            InstantSource time,
+            Map<String, Duration> timesToLive) {
+        this.settings = state.settings();
+        this.identity = state.identity();
+        this.counters = state.counters();
+        this.journal = journal;
+        this.time = time;
+        origin = settings.monotonicNanos();
+        leases = new Leases(state.objects(), updates);
+        nested = new NestedLeases(state.objects(), identity, updates);
+        contact = new Contact(identity, state.received(), state.counters());
+        lifetimes = timesToLive.entrySet().stream()
+                .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, time))
+                .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
+                        .thenComparing(each -> each.prefix))
+                .toList();
+        state.objects().onChange(this::changed);
+    }
+
+    /** Must be called after recovery, with the most by which the clocks of two replicas may differ. */
+    public void opened(Duration maxSkew) {
+        long skewMillis = TimeUnit.MILLISECONDS.convert(maxSkew);
+        leases.resume(time.millis(), skewMillis);
+        nested.resume(time.millis(), skewMillis);
+        changes = 0;
+    }
+
+    private void changed(ObjectEntry<?, ?, ?> entry) {
+        if (entry.crdt() instanceof ExpiringMap<?, ?>) {
+            leases.changed(entry.name());
+        } else if (NestedLeases.areIn(entry)) {
+            nested.changed(entry.name(), now());
+            changes++;
+        }
+        for (int index = 0; index < lifetimes.size(); index++) {
+            Lifetime lifetime = lifetimes.get(index);
+            if (entry.name().startsWith(lifetime.prefix) && !ObjectNames.isInternal(entry.name())) {
+                lifetime.changed(entry, now(), isOwnChange(entry));
+                changes++;
+                return;
+            }
+        }
+    }
+
+    /* A wrong guess, as after a change of identity, only decides who waits for the grace. */
+    private boolean isOwnChange(ObjectEntry<?, ?, ?> entry) {
+        long event = entry.clock().contiguous(identity.id());
+        boolean isNew = event > lastOwnEvent;
+        lastOwnEvent = Math.min(Math.max(lastOwnEvent, event), identity.lastEvent());
+        return isNew;
+    }
+
+    private long now() {
+        return settings.monotonicNanos() - origin;
+    }
+
+    /* Short graces are exponentially rare, so in a cluster of any size the first removal arrives before most others are made. */
+    private long grace() {
+        double rank = new SplittableRandom(identity.id().id()).nextDouble();
+        double share = Math.max(0, 1 + Math.log(rank) / SPREAD);
+        return (long) (SHORTEST_GRACE_NANOS + share * (LONGEST_GRACE_NANOS - SHORTEST_GRACE_NANOS));
+    }
+
+    /* A replica that only folds a log into a snapshot, or still waits for its identity, must make no events. */
+    private boolean takesPart() {
+        return isDriven || identity.lastEvent() > 0 || counters.comparisons() > 0;
+    }
+
+    @Override
+    public void onTick() {
+        isDriven = true;
+        long now = now();
+        long grace = grace();
+        int most = PORTION + Math.max(0, changes);
+        leases.run(now, grace);
+        nested.run(now, grace, most);
+        if (!lifetimes.isEmpty()) {
+            contact.check(now);
+        }
+        for (Lifetime lifetime : lifetimes) {
+            if (contact.allows(now, lifetime.nanos)) {
+                lifetime.run(now, grace, most);
+                lifetime.recordIfDue(now, grace);
+            }
+        }
+        changes = 0;
+    }
+
+    @Override
+    public void beforeDigest() {
+        if (takesPart()) {
+            onTick();
+        } else {
+            leases.run(now(), Long.MAX_VALUE);
+        }
+    }
+
+    /** Removes the expired entries without a grace: the receiver would give them a whole lease. */
+    @Override
+    public void beforeAnswer() {
+        if (takesPart()) {
+            leases.run(now(), 0);
+            nested.run(now(), 0, Integer.MAX_VALUE);
+        }
+    }
+
+    @Override
+    public void beforeDeltas() {
+        beforeAnswer();
+    }
+
+    /** Removes a portion of what has expired, without waiting for other replicas; returns whether more may be left. */
+    public boolean expireNow() {
+        isDriven = true;
+        long now = now();
+        leases.run(now, 0);
+        boolean isLeft = nested.run(now, 0, PORTION);
+        for (Lifetime lifetime : lifetimes) {
+            if (lifetime.run(now, 0, PORTION)) {
+                isLeft = true;
+            } else {
+                lifetime.record(now);
+            }
+        }
+        return isLeft;
+    }
+
+    /** Stores what only the memory knows: which entries have expired, and the age of the last changes. Never throws. */
+    public void beforeClose() {
+        if (journal.keepsNothing() || journal.hasFailed() || !takesPart()) {
+            return;
+        }
+        try {
+            beforeAnswer();
+            lifetimes.forEach(lifetime -> lifetime.record(now()));
+        } catch (RuntimeException failure) {
+            LOGGER.log(
+                    Level.WARNING, "what has expired cannot be stored, and may stay longer after a restart", failure);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.expiry;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.write.Updates;
+
+/** Deletes the objects of one prefix that have not changed for their time to live. */
+final class Lifetime {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+    private static final long LONGEST_UNRECORDED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private record Change(long at, boolean isOwn) {}
+
+    final String prefix;
+    final long nanos;
+    private final ObjectStore objects;
+    private final Updates updates;
+    private final InstantSource time;
+    private final Ages ages;
+    private final Deadlines<String> deadlines = new Deadlines<>();
+
+    /* the last change of each object whose deadline is out of date */
+    private final Map<String, Change> changed = new LinkedHashMap<>();
+
+    /* the events whose age is not recorded yet; the first of them, and when these were found */
+    private VersionVector unrecorded = VersionVector.empty();
+    private VersionVector firstUnrecorded = VersionVector.empty();
+    private long unrecordedSince;
+
+    private boolean hasWarned;
+
+    Lifetime(String prefix, Duration duration, ObjectStore objects, Updates updates, InstantSource time) {
+        this.prefix = prefix;
+        this.nanos = duration.toNanos();
+        this.objects = objects;
+        this.updates = updates;
+        this.time = time;
+        ages = new Ages(prefix, duration.toMillis(), objects, updates);
+    }
+
+    void changed(ObjectEntry<?, ?, ?> entry, long now, boolean isOwn) {
+        if (entry instanceof DottedEntry<?, ?, ?>) {
+            changed.put(entry.name(), new Change(now, isOwn));
+        } else if (entry.isReadable() && !hasWarned) {
+            hasWarned = true;
+            LOGGER.log(
+                    Level.WARNING,
+                    "''{0}'' does not expire, although its prefix has a time to live: objects of the type {1} cannot be"
+                            + " deleted without losing concurrent changes. Use a type such as counter, set or map",
+                    PrintableText.escape(entry.name()),
+                    entry.type().name());
+        }
+    }
+
+    /** Looks at up to a number of changed objects, and deletes up to as many; returns whether work may be left. */
+    boolean run(long now, long grace, int most) {
+        schedule(now, most);
+        for (int left = most; left > 0; left--) {
+            String name = deadlines.poll(now, grace);
+            if (name == null) {
+                return !changed.isEmpty();
+            }
+            if (!changed.containsKey(name)) {
+                objects.find(name).filter(this::isVisible).ifPresent(updates::delete);
+                changed.remove(name);
+            }
+        }
+        return true;
+    }
+
+    private boolean isVisible(ObjectEntry<?, ?, ?> entry) {
+        objects.fingerprints().ofVisible(); // brings the entry up to date
+        return entry instanceof DottedEntry<?, ?, ?> && entry.isVisible();
+    }
+
+    private void schedule(long now, int most) {
+        Iterator<Map.Entry<String, Change>> changes = changed.entrySet().iterator();
+        for (int left = most; left > 0 && changes.hasNext(); left--) {
+            Map.Entry<String, Change> next = changes.next();
+            ObjectEntry<?, ?, ?> entry = objects.get(next.getKey());
+            if (entry == null || entry.hold(live -> live instanceof CausalCrdt<?, ?> causal && causal.isVacant())) {
+                deadlines.cancel(next.getKey());
+            } else {
+                Change change = next.getValue();
+                deadlines.set(next.getKey(), Math.min(change.at + nanos, endByAge(entry, now)), change.isOwn);
+            }
+            changes.remove();
+        }
+    }
+
+    /* An object that comes from a storage or a peer may be older than it looks here. */
+    private long endByAge(ObjectEntry<?, ?, ?> entry, long now) {
+        VersionVector events = entry.clock().vector();
+        OptionalLong made = ages.madeBy(events);
+        if (made.isPresent()) {
+            long age = TimeUnit.MILLISECONDS.toNanos(Math.max(0, time.millis() - made.getAsLong()));
+            return now + Math.max(0, nanos - age);
+        }
+        if (unrecorded.isEmpty()) {
+            firstUnrecorded = events;
+            unrecordedSince = now;
+        }
+        unrecorded = unrecorded.join(events);
+        return Long.MAX_VALUE;
+    }
+
+    /** Records the age of the latest changes after a while, unless another replica does. */
+    void recordIfDue(long now, long grace) {
+        long pause = Math.min(TimeUnit.MILLISECONDS.toNanos(ages.stepMillis()), LONGEST_UNRECORDED_NANOS);
+        if (unrecorded.isEmpty() || now - unrecordedSince < pause + grace) {
+            return;
+        }
+        if (ages.madeBy(firstUnrecorded).isPresent() && ages.madeBy(unrecorded).isEmpty()) {
+            firstUnrecorded = unrecorded;
+            unrecordedSince = now;
+        } else {
+            record(now);
+        }
+    }
+
+    /** Records the age of all changes so far. */
+    void record(long now) {
+        schedule(now, changed.size());
+        VersionVector events = unrecorded;
+        unrecorded = VersionVector.empty();
+        if (!events.isEmpty() && ages.madeBy(events).isEmpty()) {
+            ages.record(events, time.millis());
+        }
+    }
+}

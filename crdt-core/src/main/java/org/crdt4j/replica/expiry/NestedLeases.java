@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.expiry;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongBiFunction;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.Stamped;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.LastWriterWins;
+import org.crdt4j.map.KeyStore;
+import org.crdt4j.map.Leased;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the leases of expiring maps inside observed-remove maps, at any depth. Such a child has no lasting live object that could keep
+ * them, so they follow from the difference between two versions of the store.
+ */
+@SuppressWarnings({"unchecked", "rawtypes"}) // the depth of the stores is only known at run time
+final class NestedLeases {
+
+    /* an entry: its object, and its key at each level */
+    private record Place(String object, List<Object> keys) {
+
+        Place below(Object key) {
+            List<Object> longer = new ArrayList<>(keys);
+            longer.add(key);
+            return new Place(object, List.copyOf(longer));
+        }
+    }
+
+    private final ObjectStore objects;
+    private final LocalIdentity identity;
+    private final Updates updates;
+    private final Deadlines<Place> deadlines = new Deadlines<>();
+
+    /* the stores whose entries have deadlines */
+    private final Map<String, DotMap> known = new HashMap<>();
+
+    /* the time of the last change of each object whose store is newer than that */
+    private Map<String, Long> changed = new LinkedHashMap<>();
+
+    NestedLeases(ObjectStore objects, LocalIdentity identity, Updates updates) {
+        this.objects = objects;
+        this.identity = identity;
+        this.updates = updates;
+    }
+
+    static boolean areIn(ObjectEntry<?, ?, ?> entry) {
+        return entry.crdt() instanceof ObservedRemoveMap<?, ?, ?, ?>
+                && entry.type().name().contains("(expiring-map)");
+    }
+
+    void changed(String name, long now) {
+        changed.put(name, now);
+    }
+
+    /** Starts the leases that were restored from a storage, less the time that has passed since their writes. */
+    void resume(long nowMillis, long skewMillis) {
+        follow((write, time) -> Math.max(0, nowMillis - time.millis() - (isOwn(write) ? 0 : skewMillis)));
+    }
+
+    /** Removes up to a number of entries; returns whether more may be due. */
+    boolean run(long now, long grace, int most) {
+        follow((write, time) -> 0);
+        for (int left = most; left > 0; left--) {
+            Place due = deadlines.poll(now, grace);
+            if (due == null) {
+                return false;
+            }
+            find(due.object).ifPresent(entry -> remove(entry, due));
+        }
+        return true;
+    }
+
+    private void follow(ToLongBiFunction<Dot, HybridTimestamp> millisPassed) {
+        if (changed.isEmpty()) {
+            return;
+        }
+        changed.forEach((name, at) -> {
+            DotMap store = find(name).map(entry -> (DotMap) entry.content()).orElse(DotMap.empty());
+            DotMap before = store.isEmpty() ? known.remove(name) : known.put(name, store);
+            compare(new Place(name, List.of()), before, store, at, millisPassed);
+        });
+        changed = new LinkedHashMap<>();
+    }
+
+    private void compare(
+            Place place,
+            @Nullable Object before,
+            @Nullable Object after,
+            long at,
+            ToLongBiFunction<Dot, HybridTimestamp> millisPassed) {
+        if (before instanceof DotFun || after instanceof DotFun) {
+            DotFun<Stamped<Leased<Object>>> writes = (DotFun) after;
+            Optional<Leased<Object>> leased = LastWriterWins.value(writes);
+            if (writes == null || leased.isEmpty()) {
+                deadlines.cancel(place);
+            } else if (!(before instanceof DotFun earlier && newest(earlier).equals(newest(writes)))) {
+                long passed = millisPassed.applyAsLong(newest(writes), LastWriterWins.latest(writes));
+                long left = Math.max(0, leased.get().leaseMillis() - passed);
+                deadlines.set(place, at + TimeUnit.MILLISECONDS.toNanos(left), isOwn(newest(writes)));
+            }
+        } else {
+            mapIn(before)
+                    .forEachDifference(
+                            mapIn(after), (key, was, is) -> compare(place.below(key), was, is, at, millisPassed));
+        }
+    }
+
+    private static DotMap mapIn(@Nullable Object store) {
+        return store == null ? DotMap.empty() : (DotMap) (store instanceof KeyStore key ? key.child() : store);
+    }
+
+    private static Dot newest(DotFun<Stamped<Leased<Object>>> writes) {
+        return writes.dot(LastWriterWins.newest(writes));
+    }
+
+    private boolean isOwn(Dot write) {
+        return write.replica().equals(identity.id());
+    }
+
+    /* An update of the child would also keep its key in the outer map alive against a concurrent removal. */
+    private void remove(ObjectEntry<?, ?, ?> entry, Place place) {
+        Object writes = known.get(place.object);
+        for (Object key : place.keys) {
+            writes = mapIn(writes).get(key);
+        }
+        if (writes instanceof DotFun<?> seen) {
+            DotMap touched = DotMap.touching(place.keys.get(place.keys.size() - 1), DotFun.empty());
+            for (int level = place.keys.size() - 2; level >= 0; level--) {
+                touched = DotMap.touching(place.keys.get(level), new KeyStore(DotSet.empty(), touched));
+            }
+            commit(entry, new Causal(touched, CausalContext.of(seen)));
+        }
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void commit(ObjectEntry<T, D, C> entry, Object removal) {
+        updates.updateSmall(entry, live -> {
+            live.join((D) removal);
+            return (D) removal;
+        });
+    }
+
+    private Optional<ObjectEntry<?, ?, ?>> find(String name) {
+        return objects.find(name).filter(NestedLeases::areIn);
+    }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Removes the entries of expiring maps whose lease has run out, and the objects whose time to live is over.
+ *
+ * <p>{@code Expiry} is the entry point. {@code Leases} drives the expiring maps, {@code NestedLeases} those inside other maps, and a {@code
+ * Lifetime} the objects of one prefix.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>What expires is removed by an ordinary event, which takes away only what was seen here. So it is stored, reaches replicas of any
+ *       release, may be made at several replicas, and spares concurrent writes. The price: of an object that was changed concurrently, only
+ *       that change stays. {@code Contact} makes this rare.
+ *   <li>The author of the last write removes it on time. Every other replica waits for a grace of its own, so that few make the same event.
+ *   <li>A running replica measures time by its monotonic clock. The wall clock only tells the age of data that it finds: by the time of a
+ *       stored write for leases, and by {@code Ages} for objects, most of which have no times.
+ *   <li>A round visits what has changed and what is due, and no other objects.
+ * </ul>
+ */
+@NullMarked
+package org.crdt4j.replica.expiry;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.Crdt;
+import org.junit.jupiter.api.Test;
+
+/** Objects under a prefix are deleted when they have not changed for long. */
+final class TimeToLiveTest {
+
+    private static final Duration MONTH = Duration.ofDays(32);
+
+    private long nanos;
+    private final Replica eu = builder(1).open();
+    private final Replica us = builder(2).open();
+
+    private ReplicaBuilder builder(long id) {
+        return Replica.builder("site-" + id)
+                .id(ReplicaId.of(id))
+                .time(() -> Instant.ofEpochMilli(1_000_000 + nanos / 1_000_000))
+                .ticker(() -> nanos)
+                .timeToLive("cart/", MONTH)
+                .timeToLive("cart/guest/", Duration.ofDays(1));
+    }
+
+    /** As nodes do, which compare versions and tick all the time. */
+    private void pass(Duration time, Replica... replicas) {
+        nanos += time.toNanos();
+        Talk.among(replicas);
+        List.of(replicas).forEach(Replica::tick);
+    }
+
+    @Test
+    void objectIsDeleted_aLifetimeAfterItsLastChange() {
+        List<String> heard = new ArrayList<>();
+        eu.set("cart/ann").add("tea");
+        eu.counterMap("cart/bob").increment("tea", 2);
+        eu.text("cart/guest/1").insert(0, "tea");
+        eu.set("orders").add("o-1");
+        pass(Duration.ofDays(1), eu);
+        assertEquals(Set.of("cart/ann", "cart/bob", "orders"), eu.names());
+        eu.update(tx -> tx.set("cart/ann").add("milk"));
+        eu.onChange("cart/", change -> heard.add(change.name()));
+        pass(MONTH.minusNanos(1), eu);
+        assertEquals(Set.of("cart/ann", "orders"), eu.names());
+        pass(Duration.ofNanos(1), eu);
+        assertEquals(Set.of("orders"), eu.names());
+        assertEquals(List.of("cart/bob", "cart/ann"), heard);
+
+        long events = eu.stats().localEvents();
+        pass(MONTH, eu);
+        pass(MONTH, eu);
+        assertEquals(events, eu.stats().localEvents(), "nothing is deleted twice");
+    }
+
+    @Test
+    void concurrentChange_survives() {
+        eu.set("cart/ann").add("tea");
+        eu.counter("cart/count").increment(5);
+        Talk.among(eu, us);
+        nanos += MONTH.toNanos();
+        us.set("cart/ann").add("milk");
+        us.counter("cart/count").increment(2);
+        eu.expire();
+        assertEquals(Set.of(), eu.names());
+        Talk.among(eu, us);
+        assertEquals(Set.of("milk"), eu.set("cart/ann").snapshot());
+        assertEquals(2, eu.counter("cart/count").value());
+    }
+
+    @Test
+    void counterThatExpiresAtTwoReplicas_startsAtZero() {
+        eu.counter("cart/count").increment(5);
+        Talk.among(eu, us);
+        nanos += MONTH.toNanos();
+        eu.expire();
+        us.expire();
+        us.counter("cart/count").increment();
+        Talk.among(eu, us);
+        assertEquals(1, eu.counter("cart/count").value());
+    }
+
+    @Test
+    void replicaThatWasDown_doesNotEmptyACartInUse() {
+        Storage storage = new InMemoryStorage();
+        eu.set("cart/ann").add("tea");
+        try (Replica stored = builder(3).storage(storage).open()) {
+            Talk.among(eu, stored);
+        }
+        pass(Duration.ofDays(20), eu);
+        eu.set("cart/ann").add("milk");
+        pass(Duration.ofDays(20), eu);
+        try (Replica again = builder(3).storage(storage).open()) {
+            pass(Duration.ofMinutes(5), again);
+            pass(Duration.ofMinutes(5), again);
+            pass(Duration.ofMinutes(5), again, eu);
+            assertEquals(Set.of("tea", "milk"), eu.set("cart/ann").snapshot());
+        }
+    }
+
+    @Test
+    void lastReplica_deletesAfterAnHourOfSilence() {
+        eu.set("cart/ann").add("tea");
+        pass(Duration.ZERO, eu, us);
+        pass(MONTH.minusMinutes(30), eu, us);
+        pass(Duration.ofMinutes(59), us);
+        assertEquals(Set.of("cart/ann"), us.names());
+        pass(Duration.ofMinutes(1), us);
+        assertEquals(Set.of(), us.names());
+    }
+
+    @Test
+    void dailyRestarts_doNotKeepAnObjectAlive() {
+        Storage storage = new InMemoryStorage();
+        try (Replica stored = builder(3).storage(storage).open()) {
+            stored.set("cart/ann").add("tea");
+        }
+        for (int day = 1; day <= 35; day++) {
+            nanos += Duration.ofDays(1).toNanos();
+            try (Replica again = builder(3).storage(storage).open()) {
+                again.tick();
+                if (day <= 32 || day == 35) {
+                    assertEquals(day <= 32, again.names().contains("cart/ann"), "day " + day);
+                }
+            }
+        }
+    }
+
+    @Test
+    void age_outlastsTheReplicasThatKnewIt() {
+        eu.set("cart/ann").add("tea");
+        pass(Duration.ZERO, eu);
+        pass(Duration.ofMinutes(2), eu);
+        pass(Duration.ofDays(30), eu, us);
+        pass(Duration.ofDays(1), us);
+        assertEquals(Set.of("cart/ann"), us.names());
+        pass(Duration.ofDays(4), us);
+        assertEquals(Set.of(), us.names());
+    }
+
+    @Test
+    void recordOfAges_staysSmall() {
+        for (int day = 0; day < 300; day++) {
+            eu.set("cart/" + day).add("tea");
+            eu.expire();
+            nanos += Duration.ofDays(1).toNanos();
+        }
+        assertEquals(32, eu.names().size());
+        var marks = (Collection<?>)
+                eu.state().objects().find("\u0000ages").orElseThrow().hold(Crdt::value);
+        assertTrue(marks.size() <= 34, marks::toString);
+    }
+
+    @Test
+    void expire_doesAllInOneCall() {
+        for (int number = 0; number < 2_500; number++) {
+            eu.map("cart/" + number).put("tea", 1);
+        }
+        nanos += MONTH.toNanos();
+        eu.expire();
+        assertEquals(Set.of(), eu.names());
+        assertEquals(Map.of(), eu.map("cart/7").snapshot());
+    }
+
+    @Test
+    void typesThatWouldLoseAConcurrentChange_stay() {
+        eu.boundedCounter("cart/budget").increment(3);
+        pass(MONTH, eu);
+        assertEquals(3, eu.boundedCounter("cart/budget").value());
+    }
+
+    @Test
+    void timeOutOfRange_isRefused() {
+        ReplicaBuilder builder = builder(3);
+        assertThrows(IllegalArgumentException.class, () -> builder.timeToLive("x", Duration.ZERO));
+        assertThrows(IllegalArgumentException.class, () -> builder.timeToLive("x", Duration.ofDays(4000)));
+    }
+}
