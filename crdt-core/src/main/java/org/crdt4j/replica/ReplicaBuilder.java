@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.annotation.InternalApi;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class ReplicaBuilder {
     Duration maxSkew = HybridClock.DEFAULT_MAX_SKEW;
     Duration retention = Duration.ofHours(1);
     long clusterSecret;
-    SyncRules rules = new SyncRules();
+    SyncRules rules = SyncRules.STANDARD;
     BatchLimits batchLimits = BatchLimits.STANDARD;
 
     ReplicaBuilder(String name) {
@@ -186,7 +187,19 @@ public final class ReplicaBuilder {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST_TIME_TO_LIVE) > 0) {
             throw new IllegalArgumentException("a time to live must be from a millisecond to ten years: " + time);
         }
-        timesToLive.put(prefix, time);
+        timesToLive.put(prefix, time); return this; }
+
+/**
+     * Limits the heap for the latest changes, which are kept so that a peer that has missed a few gets them instead of the changed objects.
+     * Lower it in a process with many replicas. By default up to 4,096 changes are kept, with up to 1 MiB of content.
+     *
+     * @param bytes the approximate limit; 0 keeps none
+     */
+    public ReplicaBuilder recentEventBytes(int bytes) {
+        if (bytes < 0) {
+            throw new IllegalArgumentException("the bytes of recent events must not be negative: " + bytes);
+        }
+        batchLimits = batchLimits.withRecentBytes(bytes);
         return this;
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.exchange;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ public final class Waiters {
 
     private final EventsBeyond beyond;
     private final ReplicaLock replicaLock;
-    private final List<Waiter> waiting = new ArrayList<>();
+    private List<Waiter> waiting = Collections.emptyList();
 
     public Waiters(EventsBeyond beyond, ReplicaLock replicaLock) {
         this.beyond = beyond;
@@ -34,7 +36,7 @@ public final class Waiters {
             if (hasSeen(wanted)) {
                 return true;
             }
-            waiting.add(waiter);
+            waiting = OnDemand.list(waiting); waiting.add(waiter);
         }
         boolean over = false;
         try {
@@ -55,7 +57,7 @@ public final class Waiters {
             if (hasSeen(wanted)) {
                 return CompletableFuture.completedFuture(true);
             }
-            waiting.add(waiter);
+            waiting = OnDemand.list(waiting); waiting.add(waiter);
         }
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
         CompletableFuture<Boolean> seen = over.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)

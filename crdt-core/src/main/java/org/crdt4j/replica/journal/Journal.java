@@ -33,7 +33,7 @@ public final class Journal implements Upkeep {
     private final Assemblies assemblies;
     private final Storage storage;
     private final boolean keepsNothing;
-    private final FieldOrders fieldOrders = new FieldOrders();
+    private @Nullable FieldOrders fieldOrders;
     private long recordBytes;
     private long snapshotBytes;
     private volatile @Nullable Checkpoint checkpoint;
@@ -129,7 +129,7 @@ public final class Journal implements Upkeep {
     }
 
     FieldOrders fieldOrders() {
-        return fieldOrders;
+        if (fieldOrders == null) { fieldOrders = new FieldOrders(); } return fieldOrders;
     }
 
     /** Continues with the sizes that the storage had when it was opened. */
@@ -158,7 +158,7 @@ public final class Journal implements Upkeep {
 
     private Checkpoint begin() {
         Checkpoint begun = new Checkpoint(state, assemblies);
-        fieldOrders.records(state.codec()).forEach(begun::add);
+        fieldOrders().records(state.codec()).forEach(begun::add);
         List<Opening> openings = state.openings().all();
         for (int from = 0; from < openings.size(); from += OPENINGS_PER_RECORD) {
             begun.add(record(openings.subList(from, Math.min(openings.size(), from + OPENINGS_PER_RECORD))));

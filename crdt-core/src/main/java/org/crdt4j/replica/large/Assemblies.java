@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.large;
 
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -190,8 +191,8 @@ public final class Assemblies {
 
     private final BatchLimits batchLimits;
     private final long secret;
-    private final Map<Message.AnswerId, Open<?, ?, ?>> open = new LinkedHashMap<>();
-    private final Set<Message.AnswerId> finished = new LinkedHashSet<>();
+    private Map<Message.AnswerId, Open<?, ?, ?>> open = Collections.emptyMap();
+    private Set<Message.AnswerId> finished = Collections.emptySet();
 
     public Assemblies(BatchLimits batchLimits, long secret) {
         this.batchLimits = batchLimits;
@@ -227,7 +228,8 @@ public final class Assemblies {
 
     private Open<?, ?, ?> begin(Message.Piece piece, ObjectEntry<?, ?, ?> entry) {
         Open<?, ?, ?> row = new Open<>(entry, batchLimits, secret);
-        open.put(piece.whole(), row);
+        open = OnDemand.map(open, LinkedHashMap::new);
+open.put(piece.whole(), row);
         return row;
     }
 
@@ -271,7 +273,8 @@ public final class Assemblies {
      */
     public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Codec codec, Join join) {
         Open<?, ?, ?> row = open.remove(last.whole());
-        finished.add(last.whole());
+        finished = OnDemand.set(finished, LinkedHashSet::new);
+finished.add(last.whole());
         if (finished.size() > MAX_FINISHED) {
             finished.remove(finished.iterator().next());
         }

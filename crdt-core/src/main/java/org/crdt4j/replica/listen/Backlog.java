@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +29,7 @@ public final class Backlog {
 
     private final ReplicaSettings settings;
     private final LocalIdentity identity;
-    private final Map<ObjectEntry<?, ?, ?>, Before> objects = new LinkedHashMap<>();
+    private Map<ObjectEntry<?, ?, ?>, Before> objects = Collections.emptyMap();
     private volatile boolean empty = true;
 
     /* the state of an object that its listeners last received */
@@ -67,7 +69,8 @@ public final class Backlog {
 
     /** Records the state of an object before it changes, unless it is already recorded. */
     void remember(ObjectEntry<?, ?, ?> entry) {
-        objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
+        objects = OnDemand.map(objects, LinkedHashMap::new);
+objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
         empty = false;
     }
 

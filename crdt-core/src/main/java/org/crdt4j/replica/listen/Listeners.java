@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import org.crdt4j.internal.OnDemand;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -37,10 +38,13 @@ public final class Listeners {
     private final Object lock;
     private final Callbacks calls;
     private final Backlog backlog;
-    private final CallbackQueue callbacks;
-    private final Map<String, List<Audience>> byName = new HashMap<>();
+    
+/* null until there is a listener */
+ private @Nullable CallbackQueue callbacks;
+
+    private Map<String, List<Audience>> byName = Collections.emptyMap();
     private final PrefixIndex<Recipient<ObjectChange<?>>> prefixed = new PrefixIndex<>();
-    private final List<Pending> pending = new ArrayList<>();
+    private List<Pending> pending = Collections.emptyList();
     private boolean local;
 
     /* the version of the last change while there are events beyond the replica's version, otherwise empty */
@@ -72,9 +76,14 @@ public final class Listeners {
         this.lock = lock;
         this.calls = calls;
         this.backlog = backlog;
-        callbacks = calls.forListeners(new Rest());
+        
         objects.observeBy(this::observe);
         visibility.beforeChanges(this::changing);
+    }
+
+    private CallbackQueue callbacks() {
+        if (callbacks == null) { callbacks = calls.forListeners(new Rest()); }
+        return callbacks;
     }
 
     /* the merged changes, which are delivered after all single ones */
@@ -88,7 +97,7 @@ public final class Listeners {
         @Override
         public @Nullable Runnable next() {
             synchronized (lock) {
-                Backlog.Difference next = callbacks.size() == 0 ? backlog.next() : null;
+                Backlog.Difference next = callbacks().size() == 0 ? backlog.next() : null;
                 return next == null ? null : callsOf(next);
             }
         }
@@ -96,7 +105,7 @@ public final class Listeners {
 
     /* While there is a backlog, all changes go into it, which preserves their order. */
     private void changing(ObjectEntry<?, ?, ?> entry) {
-        if (hasListeners() && (!backlog.isEmpty() || callbacks.isFull()) && hasListeners(entry)) {
+        if (hasListeners() && (!backlog.isEmpty() || callbacks().isFull()) && hasListeners(entry)) {
             backlog.remember(entry);
         }
     }
@@ -151,7 +160,7 @@ public final class Listeners {
     private void settle(ObjectEntry<?, ?, ?> entry) {
         Backlog.Difference difference = backlog.take(entry);
         if (difference != null) {
-            callbacks.add(callsOf(difference));
+            callbacks().add(callsOf(difference));
         }
     }
 
@@ -188,10 +197,11 @@ public final class Listeners {
         settle(entry);
         Recipient<ObjectChange<Object>> recipient = new Recipient<>(listener, calls.failures);
         if (first != null) {
-            callbacks.add(recipient.call(first, entry.hold(Crdt::value)));
+            callbacks().add(recipient.call(first, entry.hold(Crdt::value)));
         }
         if (audienceOf(entry).isEmpty()) {
-            byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
+            byName = OnDemand.map(byName);
+byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
                     .add(new Audience(entry.type().name(), new ArrayList<>(List.of(recipient))));
         } else {
             audienceOf(entry).add(recipient);
@@ -248,7 +258,7 @@ public final class Listeners {
             objects.startingWith(prefix)
                     .filter(ObjectEntry::isVisible)
                     .forEach(entry -> values.putIfAbsent(entry.name(), entry.hold(Crdt::value)));
-            callbacks.add(added.call(first, Collections.unmodifiableMap(values)));
+            callbacks().add(added.call(first, Collections.unmodifiableMap(values)));
         }
         prefixed.add(prefix, added);
         objects.startingWith(prefix).forEach(this::observe);
@@ -308,9 +318,10 @@ public final class Listeners {
 
     private void announce(ObjectEntry<?, ?, ?> entry, Object change) {
         if (backlog.takes(entry, local)) {
-            callbacks.noteMerged();
+            callbacks().noteMerged();
         } else {
-            pending.add(new Pending(entry, change, local));
+            pending = OnDemand.list(pending);
+pending.add(new Pending(entry, change, local));
         }
     }
 
@@ -323,7 +334,7 @@ public final class Listeners {
         for (Pending each : pending) {
             ObjectChange<Object> event = new ObjectChange<>(each.entry.name(), each.change, each.local, version);
             for (Recipient<? super ObjectChange<Object>> recipient : recipientsOf(each.entry)) {
-                callbacks.add(recipient.call(event));
+                callbacks().add(recipient.call(event));
             }
         }
         pending.clear();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,7 @@ final class PrefixIndex<V> {
 
     private record Numbered<V>(long number, V value) {}
 
-    private final NavigableMap<String, List<Numbered<V>>> byPrefix = new TreeMap<>();
+    private NavigableMap<String, List<Numbered<V>>> byPrefix = Collections.emptyNavigableMap();
     private long added;
 
     boolean isEmpty() {
@@ -21,7 +22,8 @@ final class PrefixIndex<V> {
     }
 
     void add(String prefix, V value) {
-        byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>(1)).add(new Numbered<>(added++, value));
+        byPrefix = byPrefix.isEmpty() ? new TreeMap<>() : byPrefix;
+ byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>(1)).add(new Numbered<>(added++, value));
     }
 
     /** Returns whether the prefix had the value. */

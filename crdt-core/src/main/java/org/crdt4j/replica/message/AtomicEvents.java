@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,8 +80,8 @@ public final class AtomicEvents {
     private static final Comparator<Event> ORDER = AtomicEvents::compare;
 
     private final int maxEvents;
-    private final Map<Group, Event> latest = new LinkedHashMap<>();
-    private final Map<String, NavigableSet<Event>> byName = new HashMap<>();
+    private Map<Group, Event> latest = Collections.emptyMap();
+    private Map<String, NavigableSet<Event>> byName = Collections.emptyMap();
 
     public AtomicEvents(int maxEvents) {
         this.maxEvents = maxEvents;
@@ -112,8 +113,10 @@ public final class AtomicEvents {
             return;
         }
         latest.remove(group);
-        latest.put(group, event);
-        for (String name : event.names) {
+        latest = OnDemand.map(latest, LinkedHashMap::new);
+latest.put(group, event);
+        byName = OnDemand.map(byName);
+for (String name : event.names) {
             NavigableSet<Event> events = byName.computeIfAbsent(name, key -> new TreeSet<>(ORDER));
             events.add(event);
             if (present != null) {

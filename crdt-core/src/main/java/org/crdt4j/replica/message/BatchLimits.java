@@ -13,6 +13,7 @@ import org.crdt4j.codec.Codec;
  * @param partBytes a larger object is sent and stored in parts
  * @param partDots the maximum number of dots in a part
  * @param recentEvents the number of recent pushes that are kept for peers that have missed a few
+ * @param recentBytes the heap that these pushes may take
  */
 public record BatchLimits(
         int rowBytes,
@@ -21,9 +22,9 @@ public record BatchLimits(
         int listedOrigins,
         int partBytes,
         int partDots,
-        int recentEvents) {
+        int recentEvents, int recentBytes) {
 
-    public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 32, 1 << 20, 1 << 14, 4_096);
+    public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 32, 1 << 20, 1 << 14, 4_096, Integer.MAX_VALUE);
 
     public BatchLimits(int rowBytes, int namesPerRange, int wholeDots) {
         this(rowBytes, namesPerRange, wholeDots, STANDARD.listedOrigins);
@@ -37,7 +38,7 @@ public record BatchLimits(
                 listedOrigins,
                 STANDARD.partBytes,
                 STANDARD.partDots,
-                STANDARD.recentEvents);
+                STANDARD.recentEvents, STANDARD.recentBytes);
     }
 
     /** Returns a codec for the content of a part, with a limit that leaves room for the enclosing message. */
@@ -47,11 +48,15 @@ public record BatchLimits(
 
     /** Returns a copy with other limits for parts. */
     public BatchLimits withParts(int bytes, int dots) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, bytes, dots, recentEvents);
+        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, bytes, dots, recentEvents, recentBytes);
     }
 
     /** Returns a copy that keeps another number of recent events. */
     public BatchLimits withRecentEvents(int events) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, events);
+        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, events, recentBytes); }
+
+    /** Returns a copy with another limit on the heap of recent events. */
+    public BatchLimits withRecentBytes(int bytes) {
+        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, recentEvents, bytes);
     }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
+import java.util.Map;
+import java.util.Collections;
+import java.util.WeakHashMap;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +23,9 @@ import org.crdt4j.crdt.WireOutput;
  */
 public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> classes) {
     private static final int TAG_BITS = 44;
+
+    /* many replicas may share a codec */
+    private static final Map<Codec, Profile> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
 
     /* Each capability is followed by its parameter as counted bytes, so a reader can skip one that it does not know. */
     static final WireFormat<Profile> FORMAT = new WireFormat<>() {
@@ -102,6 +108,10 @@ public record Profile(long tag, Set<Capability> capabilities, List<ClassLayout> 
 
     /** Returns the profile of a replica of this version. Classes are left out if the codec's limit on messages has no room for them. */
     public static Profile of(Codec codec) {
+        return KNOWN.computeIfAbsent(codec, Profile::describe);
+    }
+
+    private static Profile describe(Codec codec) {
         List<ClassLayout> classes = codec.layouts();
         if (encode(classes).length > codec.limits().maxMessageBytes() / 2) {
             classes = List.of();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.rights;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,7 +54,7 @@ public final class RightsRequests implements Upkeep {
     private final Updates updates;
     private final InstantSource time;
     private final InternalSet<Request> open;
-    private final List<Waiter> waiting = new ArrayList<>();
+    private List<Waiter> waiting = Collections.emptyList();
 
     /* the identity that last answered all requests, and the clock of the set then */
     private @Nullable ReplicaId readAs;
@@ -188,7 +190,8 @@ public final class RightsRequests implements Upkeep {
         }
         Waiter waiter = new Waiter(counter, amount, requests, new CountDownLatch(1));
         update(set -> requests.forEach(request -> set.add(request.toText())));
-        waiting.add(waiter);
+        waiting = OnDemand.list(waiting);
+waiting.add(waiter);
         return Optional.of(waiter);
     }
 

@@ -42,7 +42,7 @@ public final class ChangeIndex {
 
         final ReplicaId origin;
         private final EventRuns events = new EventRuns();
-        private List<ObjectEntry<?, ?, ?>> deferred = new ArrayList<>();
+        private List<ObjectEntry<?, ?, ?>> deferred = new ArrayList<>(0);
         private int superseded;
 
         /* the number with which the cleaning continues, -1 if none is in progress */
@@ -94,7 +94,7 @@ public final class ChangeIndex {
                     entry.deferredBy = null;
                     put(latest(entry), entry);
                 }
-                deferred = new ArrayList<>();
+                deferred = new ArrayList<>(0);
             }
             return events;
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -18,7 +20,7 @@ public final class EarlyEvents {
     public static final int MAX_EVENTS = 4_096;
     private static final long MAX_BYTES = 4 << 20;
 
-    private final Map<ReplicaId, NavigableMap<Long, Message.AnyPush>> waiting = new TreeMap<>();
+    private Map<ReplicaId, NavigableMap<Long, Message.AnyPush>> waiting = Collections.emptyMap();
     private int size;
     private long bytes;
 
@@ -28,7 +30,8 @@ public final class EarlyEvents {
         if (size == MAX_EVENTS || length > MAX_BYTES - bytes) {
             return false;
         }
-        if (waiting.computeIfAbsent(event.origin(), origin -> new TreeMap<>()).putIfAbsent(event.first(), event)
+        waiting = OnDemand.map(waiting, TreeMap::new);
+if (waiting.computeIfAbsent(event.origin(), origin -> new TreeMap<>()).putIfAbsent(event.first(), event)
                 != null) {
             return false;
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,8 +17,8 @@ final class EmptyObjects {
     /* later than any time */
     private static final long NOT_ASKED = Long.MAX_VALUE;
 
-    private final Map<ObjectEntry<?, ?, ?>, Long> since = new HashMap<>();
-    private final NavigableMap<Long, Set<ObjectEntry<?, ?, ?>>> byTime = new TreeMap<>();
+    private Map<ObjectEntry<?, ?, ?>, Long> since = Collections.emptyMap();
+    private Map<Long, Set<ObjectEntry<?, ?, ?>>> byTime = Collections.emptyMap();
 
     /** Checks whether an object is empty after a change, and restarts its retention. */
     void changed(ObjectEntry<?, ?, ?> entry) {
@@ -32,8 +34,10 @@ final class EmptyObjects {
     }
 
     private void put(ObjectEntry<?, ?, ?> entry, long start) {
-        since.put(entry, start);
-        byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
+        since = OnDemand.map(since);
+since.put(entry, start);
+        byTime = OnDemand.map(byTime, TreeMap::new);
+byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
     }
 
     void forget(ObjectEntry<?, ?, ?> entry) {

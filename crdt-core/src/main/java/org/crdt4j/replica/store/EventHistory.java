@@ -17,7 +17,7 @@ public record EventHistory(ChangeIndex index, RecentEvents recent, EarlyEvents e
     EventHistory(BatchLimits limits) {
         this(
                 new ChangeIndex(),
-                new RecentEvents(limits.recentEvents()),
+                new RecentEvents(limits.recentEvents(), limits.recentBytes()),
                 new EarlyEvents(),
                 new AtomicEvents(AtomicEvents.MAX_EVENTS));
     }

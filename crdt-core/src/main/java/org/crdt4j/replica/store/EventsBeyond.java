@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +30,7 @@ public final class EventsBeyond {
     private final LocalIdentity identity;
 
     /* the origins of which a row may have brought events beyond the version; those of pushes are the gaps of received */
-    private final Set<ReplicaId> inRows = new HashSet<>();
+    private Set<ReplicaId> inRows = Collections.emptySet();
 
     EventsBeyond(Received received, ChangeIndex index, LocalIdentity identity) {
         this.received = received;
@@ -39,7 +41,8 @@ public final class EventsBeyond {
     /** Records that an object reflects an event which may not count as received. */
     void noteReflected(ReplicaId origin, long event) {
         if (event > received.contiguous(origin)) {
-            inRows.add(origin);
+            inRows = OnDemand.set(inRows);
+inRows.add(origin);
         }
     }
 

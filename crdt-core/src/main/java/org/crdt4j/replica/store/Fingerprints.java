@@ -12,7 +12,7 @@ public final class Fingerprints {
     private final ReplicaSettings settings;
     private final SortedObjects objects;
     private final EmptyObjects empty;
-    private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>();
+    private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>(0);
     private Fingerprint visible = Fingerprint.ZERO;
 
     Fingerprints(ReplicaSettings settings, SortedObjects objects, EmptyObjects empty) {

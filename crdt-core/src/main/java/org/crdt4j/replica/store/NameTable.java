@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -17,7 +19,7 @@ final class NameTable {
      * is bounded, and names that find no slot go into a map that tolerates collisions. */
 
     static final int MAX_PROBES = 16;
-    private static final int MIN_SLOTS = 16;
+    private static final int MIN_SLOTS = 8;
     private static final Object REMOVED = new Object();
 
     private volatile Table table = new Table(MIN_SLOTS);
@@ -26,7 +28,7 @@ final class NameTable {
     private static final class Table {
 
         final AtomicReferenceArray<@Nullable Object> slots;
-        final Map<String, ObjectEntry<?, ?, ?>> overflow = new ConcurrentHashMap<>();
+        volatile Map<String, ObjectEntry<?, ?, ?>> overflow = Collections.emptyMap();
         int used;
 
         Table(int length) {
@@ -52,7 +54,8 @@ final class NameTable {
                     return (ObjectEntry<?, ?, ?>) found;
                 }
             }
-            return entry == null ? overflow.remove(name) : overflow.put(name, entry);
+            Map<String, ObjectEntry<?, ?, ?>> colliding = OnDemand.map(overflow, ConcurrentHashMap::new); overflow = colliding;
+ return entry == null ? colliding.remove(name) : colliding.put(name, entry);
         }
     }
 

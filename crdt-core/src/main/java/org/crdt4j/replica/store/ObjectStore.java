@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -34,10 +36,10 @@ public final class ObjectStore {
     private final SortedObjects sorted = new SortedObjects();
 
     /* isEmpty is called without the lock */
-    private final Map<String, ObjectEntry<?, ?, ?>> unreadable = new ConcurrentSkipListMap<>();
+    private volatile Map<String, ObjectEntry<?, ?, ?>> unreadable = Collections.emptyMap();
 
     /* the objects that had pending operations after a change */
-    private final Set<ObjectEntry<?, ?, ?>> pending = new HashSet<>();
+    private Set<ObjectEntry<?, ?, ?>> pending = Collections.emptySet();
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final EmptyObjects empty = new EmptyObjects();
     private final Fingerprints fingerprints;
@@ -227,7 +229,8 @@ public final class ObjectStore {
             internalChanges++;
         }
         if (hasPendingOperations(entry)) {
-            pending.add(entry);
+            pending = OnDemand.set(pending);
+pending.add(entry);
         }
     }
 
@@ -270,7 +273,8 @@ public final class ObjectStore {
         relink(entry, true);
         entry.isIndexed = true;
         if (!entry.isReadable()) {
-            unreadable.put(keyOf(entry), entry);
+            unreadable = OnDemand.map(unreadable, ConcurrentSkipListMap::new);
+unreadable.put(keyOf(entry), entry);
         }
         observe(entry);
     }

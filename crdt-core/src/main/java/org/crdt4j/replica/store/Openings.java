@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +50,7 @@ public final class Openings {
     private final Received received;
 
     /* not empty, ascending and disjoint */
-    private final Map<ReplicaId, List<Span>> byOrigin = new HashMap<>();
+    private Map<ReplicaId, List<Span>> byOrigin = Collections.emptyMap();
 
     /* the tag of the present opening as the entry of this replica; empty without a storage */
     private VersionVector ownStamp = VersionVector.empty();
@@ -187,7 +189,8 @@ public final class Openings {
     }
 
     private void add(ReplicaId origin, long tag, long first, long last) {
-        List<Span> spans = byOrigin.computeIfAbsent(origin, none -> new ArrayList<>(1));
+        byOrigin = OnDemand.map(byOrigin);
+List<Span> spans = byOrigin.computeIfAbsent(origin, none -> new ArrayList<>(1));
         Span latest = spans.isEmpty() ? null : spans.get(spans.size() - 1);
         if (latest != null && latest.tag == tag && latest.first <= first) {
             latest.last = Math.max(latest.last, last);
@@ -215,7 +218,8 @@ public final class Openings {
 
     /** Forgets the openings of a replica from an event on. */
     public void forget(ReplicaId origin, long first) {
-        byOrigin.computeIfPresent(origin, (same, spans) -> {
+        byOrigin = OnDemand.map(byOrigin);
+ byOrigin.computeIfPresent(origin, (same, spans) -> {
             spans.removeIf(span -> span.first >= first);
             return spans.isEmpty() ? null : spans;
         });

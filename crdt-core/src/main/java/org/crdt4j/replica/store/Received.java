@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.HashSet;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
@@ -23,7 +25,7 @@ public final class Received implements DotCover {
     private VersionVector floor = VersionVector.empty();
 
     /* the origins with an event beyond the version */
-    private final Set<ReplicaId> gaps = new HashSet<>();
+    private Set<ReplicaId> gaps = Collections.emptySet();
 
     /* the versions of peers whose lack of content caused its removal here; no event on the objects records these removals */
     private VersionVector emptiedBy = VersionVector.empty();
@@ -34,7 +36,7 @@ public final class Received implements DotCover {
     private VersionVector shortVersion = VersionVector.empty();
 
     /* the origins whose entries were raised since the short version was computed, while it is steady */
-    private final Set<ReplicaId> raised = new HashSet<>();
+    private Set<ReplicaId> raised = Collections.emptySet();
     private @Nullable ReplicaId raisedLast;
     private int shortenedBy;
 
@@ -127,11 +129,13 @@ public final class Received implements DotCover {
     private void noteRaised(ReplicaId origin) {
         version = null;
         if (isSteady && !origin.equals(raisedLast)) {
-            raised.add(origin);
+            raised = OnDemand.set(raised);
+raised.add(origin);
             raisedLast = origin;
         }
         if (events.max(origin) > events.contiguous(origin)) {
-            gaps.add(origin);
+            gaps = OnDemand.set(gaps);
+gaps.add(origin);
         } else if (!gaps.isEmpty()) {
             gaps.remove(origin);
         }

@@ -20,12 +20,18 @@ public final class RecentEvents {
     /* for a peer that lacks more events, the current objects are cheaper */
     private static final int MAX_RESENT = 512;
 
-    private static final int MIN = 16;
+    private static final int MIN = 4;
+
+    /* the heap of an event on one object  apart from its content: its records, two short names, and its place here */
+    private static final int OVERHEAD = 256;
+
+    private static final @Nullable PushedEvent[] NO_EVENTS = {};
+    private static final int[] NO_LENGTHS = {};
 
     /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
-    private @Nullable PushedEvent[] events = new PushedEvent[MIN];
-    private int[] lengths = new int[MIN];
-    private final int most;
+    private @Nullable PushedEvent[] events = NO_EVENTS;
+    private int[] lengths = NO_LENGTHS;
+    private final int most; private final int mostHeap;
     private int first;
     private int size;
     private long bytes;
@@ -34,14 +40,15 @@ public final class RecentEvents {
      * Creates an empty buffer.
      *
      * @param most the maximum number of events
+     * @param mostHeap the approximate number of bytes that they may take
      */
-    public RecentEvents(int most) {
+    public RecentEvents(int most, int mostHeap) { this.mostHeap = mostHeap;
         this.most = most;
     }
 
     /** Adds an event, and evicts the oldest ones if necessary. */
     public void add(PushedEvent event) {
-        if (most == 0) {
+        if (most == 0 || mostHeap < OVERHEAD) {
             return;
         } else if (size == most) {
             removeFirst();
@@ -53,7 +60,7 @@ public final class RecentEvents {
         events[last] = event;
         lengths[last] = length;
         bytes += length;
-        while (bytes > MAX_BYTES) {
+        while (bytes > MAX_BYTES || bytes + (long) size * OVERHEAD > mostHeap) {
             removeFirst();
         }
     }
@@ -70,8 +77,8 @@ public final class RecentEvents {
     }
 
     private void grow() {
-        @Nullable PushedEvent[] longer = new PushedEvent[2 * size];
-        int[] theirLengths = new int[2 * size];
+        @Nullable PushedEvent[] longer = new PushedEvent[Math.max(MIN, 2 * size)];
+        int[] theirLengths = new int[longer.length];
         for (int index = 0; index < size; index++) {
             longer[index] = events[at(index)];
             theirLengths[index] = lengths[at(index)];

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,8 +17,8 @@ public final class ReplicaCounters {
 
     /* by the ordinal of the metric */
     private final long[] counts = new long[Metric.values().length];
-    private final Map<String, Long> refused = new TreeMap<>();
-    private final List<Refusal> refusedParts = new ArrayList<>();
+    private Map<String, Long> refused = Collections.emptyMap();
+    private List<Refusal> refusedParts = Collections.emptyList();
 
     /* only the last one, so that invented replicas cannot fill the memory */
     private volatile VersionVector peerVersion = VersionVector.empty();
@@ -39,13 +40,15 @@ public final class ReplicaCounters {
 
     /** Counts a refused message. */
     public void refused(CrdtException refusal) {
-        refused.merge(refusal.getClass().getSimpleName(), 1L, Long::sum);
+        refused = OnDemand.map(refused, TreeMap::new);
+refused.merge(refusal.getClass().getSimpleName(), 1L, Long::sum);
     }
 
     /** Counts a refused part of a message whose other parts were accepted. */
     public void refused(String object, CrdtException refusal) {
         refused(refusal);
-        refusedParts.add(new Refusal(object, refusal));
+        refusedParts = OnDemand.list(refusedParts);
+refusedParts.add(new Refusal(object, refusal));
     }
 
     /** Returns the refused parts of the present message. The caller must not change the list. */

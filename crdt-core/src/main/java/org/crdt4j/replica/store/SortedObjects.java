@@ -26,7 +26,7 @@ final class SortedObjects {
     static final int LONGEST = 128;
 
     /* Sorted runs by their lower bound. The first bound is the empty name, and only that run may be empty. */
-    private final NavigableMap<String, List<ObjectEntry<?, ?, ?>>> runs = new TreeMap<>(Map.of("", new ArrayList<>()));
+    private final NavigableMap<String, List<ObjectEntry<?, ?, ?>>> runs = new TreeMap<>(Map.of("", new ArrayList<>(0)));
 
     /* the number of additions and removals, by which an iterator notices that it has to search again */
     private int edits;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.HashMap;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
@@ -19,17 +21,19 @@ public final class UnencodableObjects {
     private static final System.Logger LOG = System.getLogger("org.crdt4j.replica");
     private static final int MAX_REASONS = 1_000;
 
-    private final Map<String, String> reasons = new HashMap<>();
-    private final Map<String, Long> failures = new HashMap<>();
+    private Map<String, String> reasons = Collections.emptyMap();
+    private Map<String, Long> failures = Collections.emptyMap();
 
     /** Records that an object or a part of it could not be encoded, and logs it the first time. */
     public void add(ObjectEntry<?, ?, ?> entry, RuntimeException failure) {
         String reason = failure instanceof CrdtException || failure instanceof IllegalArgumentException
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
-        failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
+        failures = OnDemand.map(failures);
+failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
         if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MAX_REASONS) {
-            reasons.put(entry.name(), reason);
+            reasons = OnDemand.map(reasons);
+reasons.put(entry.name(), reason);
             LOG.log(
                     System.Logger.Level.WARNING,
                     "object '" + PrintableText.escape(entry.name())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +23,8 @@ public final class Visibility {
      * the first object is opened. */
 
     private final SyncRules rules;
-    private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>();
-    private final Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = new ConcurrentHashMap<>();
+    private final List<ObjectEntry<?, ?, ?>> closed = new ArrayList<>(0);
+    private volatile Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> copies = Collections.emptyMap();
     private Consumer<ObjectEntry<?, ?, ?>> beforeChange = entry -> {};
     private @Nullable Consumer<ObjectEntry<?, ?, ?>> watcher;
 
@@ -54,7 +56,8 @@ public final class Visibility {
     /** Closes an object for a long change: until {@link #publish}, readers see a copy of its current state. */
     public void close(ObjectEntry<?, ?, ?> entry, ObjectEntry<?, ?, ?> copy) {
         if (!entry.isClosed()) {
-            copies.put(entry, copy);
+            copies = OnDemand.map(copies, ConcurrentHashMap::new);
+copies.put(entry, copy);
         }
         close(entry);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
+import java.util.HashMap;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,9 @@ public final class KnownTypes {
 
     private final SyncRules rules;
     private final Function<String, ? extends Optional<? extends CrdtType<?, ?, ?>>> builtin;
-    private final Map<String, CrdtType<?, ?, ?>> added = new ConcurrentHashMap<>();
+    
+/* replaced by a copy for each new type, since there are few */
+ private volatile Map<String, CrdtType<?, ?, ?>> added = Map.of();
 
     public KnownTypes(
             SyncRules rules,
@@ -29,7 +32,14 @@ public final class KnownTypes {
 
     /** Adds an application type unless its name is taken. Returns whether it was added. */
     public boolean add(CrdtType<?, ?, ?> type) {
-        return added.putIfAbsent(type.name(), type) == null;
+        return !added.containsKey(type.name()) && builtin.apply(type.name()).orElse(null) != type && put(type);
+    }
+
+    private synchronized boolean put(CrdtType<?, ?, ?> type) {
+        Map<String, CrdtType<?, ?, ?>> more = new HashMap<>(added);
+        boolean isNew = more.putIfAbsent(type.name(), type) == null;
+        added = Map.copyOf(more);
+        return isNew;
     }
 
     /** Returns the type with a name, null if this replica has none. */

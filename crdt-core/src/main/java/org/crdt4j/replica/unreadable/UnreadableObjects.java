@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
+import java.util.Collections;
+import org.crdt4j.internal.OnDemand;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -63,7 +65,7 @@ public final class UnreadableObjects {
     private final KnownTypes types;
 
     /** The missing types and classes that were logged. */
-    private final Set<String> logged = new HashSet<>();
+    private Set<String> logged = Collections.emptySet();
 
     public UnreadableObjects(String replica, ReplicaState state, KnownTypes types) {
         this.replica = replica;
@@ -114,7 +116,8 @@ public final class UnreadableObjects {
 
     /* A type may only be missing until the application gets its first handle, so this is not a warning. */
     private void log(UnreadableEntry entry) {
-        if (logged.size() < MAX_LOGGED
+        logged = OnDemand.set(logged);
+if (logged.size() < MAX_LOGGED
                 && logged.add(String.valueOf(entry.reason().getMessage()))) {
             Level level = types.get(entry.type().name()) == null ? Level.INFO : Level.WARNING;
             LOGGER.log(level, "{0}: {1}", replica, entry.refusal().getMessage());

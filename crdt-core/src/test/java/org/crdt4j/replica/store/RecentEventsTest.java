@@ -19,7 +19,7 @@ class RecentEventsTest {
 
     private static final int MAX = 4_096;
 
-    private final RecentEvents events = new RecentEvents(MAX);
+    private final RecentEvents events = new RecentEvents(MAX, Integer.MAX_VALUE);
     private final List<Message.AnyPush> added = new ArrayList<>();
 
     private void add(int length) {
