@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.annotation.InternalApi;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -187,9 +186,11 @@ public final class ReplicaBuilder {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(LONGEST_TIME_TO_LIVE) > 0) {
             throw new IllegalArgumentException("a time to live must be from a millisecond to ten years: " + time);
         }
-        timesToLive.put(prefix, time); return this; }
+        timesToLive.put(prefix, time);
+        return this;
+    }
 
-/**
+    /**
      * Limits the heap for the latest changes, which are kept so that a peer that has missed a few gets them instead of the changed objects.
      * Lower it in a process with many replicas. By default up to 4,096 changes are kept, with up to 1 MiB of content.
      *

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.exchange;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.store.EventsBeyond;
 import org.crdt4j.replica.store.Token;
 import org.crdt4j.replica.write.ReplicaLock;
@@ -36,7 +35,8 @@ public final class Waiters {
             if (hasSeen(wanted)) {
                 return true;
             }
-            waiting = OnDemand.list(waiting); waiting.add(waiter);
+            waiting = OnDemand.list(waiting);
+            waiting.add(waiter);
         }
         boolean over = false;
         try {
@@ -57,7 +57,8 @@ public final class Waiters {
             if (hasSeen(wanted)) {
                 return CompletableFuture.completedFuture(true);
             }
-            waiting = OnDemand.list(waiting); waiting.add(waiter);
+            waiting = OnDemand.list(waiting);
+            waiting.add(waiter);
         }
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
         CompletableFuture<Boolean> seen = over.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS)

@@ -129,7 +129,10 @@ public final class Journal implements Upkeep {
     }
 
     FieldOrders fieldOrders() {
-        if (fieldOrders == null) { fieldOrders = new FieldOrders(); } return fieldOrders;
+        if (fieldOrders == null) {
+            fieldOrders = new FieldOrders();
+        }
+        return fieldOrders;
     }
 
     /** Continues with the sizes that the storage had when it was opened. */

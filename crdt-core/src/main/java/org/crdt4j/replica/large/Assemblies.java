@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.large;
 
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -25,6 +24,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
@@ -229,7 +229,7 @@ public final class Assemblies {
     private Open<?, ?, ?> begin(Message.Piece piece, ObjectEntry<?, ?, ?> entry) {
         Open<?, ?, ?> row = new Open<>(entry, batchLimits, secret);
         open = OnDemand.map(open, LinkedHashMap::new);
-open.put(piece.whole(), row);
+        open.put(piece.whole(), row);
         return row;
     }
 
@@ -274,7 +274,7 @@ open.put(piece.whole(), row);
     public boolean close(Message.Piece last, ObjectEntry<?, ?, ?> entry, VersionVector header, Codec codec, Join join) {
         Open<?, ?, ?> row = open.remove(last.whole());
         finished = OnDemand.set(finished, LinkedHashSet::new);
-finished.add(last.whole());
+        finished.add(last.whole());
         if (finished.size() > MAX_FINISHED) {
             finished.remove(finished.iterator().next());
         }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -70,7 +70,7 @@ public final class Backlog {
     /** Records the state of an object before it changes, unless it is already recorded. */
     void remember(ObjectEntry<?, ?, ?> entry) {
         objects = OnDemand.map(objects, LinkedHashMap::new);
-objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
+        objects.computeIfAbsent(entry, key -> new Before(differences(entry)));
         empty = false;
     }
 

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import org.crdt4j.internal.OnDemand;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +14,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.store.EventsBeyond;
@@ -38,9 +37,9 @@ public final class Listeners {
     private final Object lock;
     private final Callbacks calls;
     private final Backlog backlog;
-    
-/* null until there is a listener */
- private @Nullable CallbackQueue callbacks;
+
+    /* null until there is a listener */
+    private @Nullable CallbackQueue callbacks;
 
     private Map<String, List<Audience>> byName = Collections.emptyMap();
     private final PrefixIndex<Recipient<ObjectChange<?>>> prefixed = new PrefixIndex<>();
@@ -76,13 +75,15 @@ public final class Listeners {
         this.lock = lock;
         this.calls = calls;
         this.backlog = backlog;
-        
+
         objects.observeBy(this::observe);
         visibility.beforeChanges(this::changing);
     }
 
     private CallbackQueue callbacks() {
-        if (callbacks == null) { callbacks = calls.forListeners(new Rest()); }
+        if (callbacks == null) {
+            callbacks = calls.forListeners(new Rest());
+        }
         return callbacks;
     }
 
@@ -201,7 +202,7 @@ public final class Listeners {
         }
         if (audienceOf(entry).isEmpty()) {
             byName = OnDemand.map(byName);
-byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
+            byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
                     .add(new Audience(entry.type().name(), new ArrayList<>(List.of(recipient))));
         } else {
             audienceOf(entry).add(recipient);
@@ -321,7 +322,7 @@ byName.computeIfAbsent(entry.name(), key -> new ArrayList<>(1))
             callbacks().noteMerged();
         } else {
             pending = OnDemand.list(pending);
-pending.add(new Pending(entry, change, local));
+            pending.add(new Pending(entry, change, local));
         }
     }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.listen;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class PrefixIndex<V> {
 
     void add(String prefix, V value) {
         byPrefix = byPrefix.isEmpty() ? new TreeMap<>() : byPrefix;
- byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>(1)).add(new Numbered<>(added++, value));
+        byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>(1)).add(new Numbered<>(added++, value));
     }
 
     /** Returns whether the prefix had the value. */

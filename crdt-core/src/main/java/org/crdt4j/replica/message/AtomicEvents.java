@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.jspecify.annotations.Nullable;
 
 /** Records which objects were changed together, so that an answer sends them in one message. Not thread-safe. */
@@ -114,9 +114,9 @@ public final class AtomicEvents {
         }
         latest.remove(group);
         latest = OnDemand.map(latest, LinkedHashMap::new);
-latest.put(group, event);
+        latest.put(group, event);
         byName = OnDemand.map(byName);
-for (String name : event.names) {
+        for (String name : event.names) {
             NavigableSet<Event> events = byName.computeIfAbsent(name, key -> new TreeSet<>(ORDER));
             events.add(event);
             if (present != null) {

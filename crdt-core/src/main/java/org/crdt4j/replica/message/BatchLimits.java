@@ -22,9 +22,11 @@ public record BatchLimits(
         int listedOrigins,
         int partBytes,
         int partDots,
-        int recentEvents, int recentBytes) {
+        int recentEvents,
+        int recentBytes) {
 
-    public static final BatchLimits STANDARD = new BatchLimits(32 * 1024, 64, 8, 32, 1 << 20, 1 << 14, 4_096, Integer.MAX_VALUE);
+    public static final BatchLimits STANDARD =
+            new BatchLimits(32 * 1024, 64, 8, 32, 1 << 20, 1 << 14, 4_096, Integer.MAX_VALUE);
 
     public BatchLimits(int rowBytes, int namesPerRange, int wholeDots) {
         this(rowBytes, namesPerRange, wholeDots, STANDARD.listedOrigins);
@@ -38,7 +40,8 @@ public record BatchLimits(
                 listedOrigins,
                 STANDARD.partBytes,
                 STANDARD.partDots,
-                STANDARD.recentEvents, STANDARD.recentBytes);
+                STANDARD.recentEvents,
+                STANDARD.recentBytes);
     }
 
     /** Returns a codec for the content of a part, with a limit that leaves room for the enclosing message. */
@@ -48,15 +51,19 @@ public record BatchLimits(
 
     /** Returns a copy with other limits for parts. */
     public BatchLimits withParts(int bytes, int dots) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, bytes, dots, recentEvents, recentBytes);
+        return new BatchLimits(
+                rowBytes, namesPerRange, wholeDots, listedOrigins, bytes, dots, recentEvents, recentBytes);
     }
 
     /** Returns a copy that keeps another number of recent events. */
     public BatchLimits withRecentEvents(int events) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, events, recentBytes); }
+        return new BatchLimits(
+                rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, events, recentBytes);
+    }
 
     /** Returns a copy with another limit on the heap of recent events. */
     public BatchLimits withRecentBytes(int bytes) {
-        return new BatchLimits(rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, recentEvents, bytes);
+        return new BatchLimits(
+                rowBytes, namesPerRange, wholeDots, listedOrigins, partBytes, partDots, recentEvents, bytes);
     }
 }

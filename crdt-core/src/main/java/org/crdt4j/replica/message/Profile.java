@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.message;
 
-import java.util.Map;
-import java.util.Collections;
-import java.util.WeakHashMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import org.crdt4j.codec.ClassLayout;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.WireFormat;

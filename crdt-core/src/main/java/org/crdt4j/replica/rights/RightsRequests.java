@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.rights;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.Rights;
 import org.crdt4j.crdt.ValueChange;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -191,7 +191,7 @@ public final class RightsRequests implements Upkeep {
         Waiter waiter = new Waiter(counter, amount, requests, new CountDownLatch(1));
         update(set -> requests.forEach(request -> set.add(request.toText())));
         waiting = OnDemand.list(waiting);
-waiting.add(waiter);
+        waiting.add(waiter);
         return Optional.of(waiter);
     }
 

@@ -2,13 +2,13 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.message.Message;
 
 /** Pushed events that wait for earlier ones, so that only a lost event has to be sent again, not its successors. Not thread-safe. */
@@ -31,7 +31,7 @@ public final class EarlyEvents {
             return false;
         }
         waiting = OnDemand.map(waiting, TreeMap::new);
-if (waiting.computeIfAbsent(event.origin(), origin -> new TreeMap<>()).putIfAbsent(event.first(), event)
+        if (waiting.computeIfAbsent(event.origin(), origin -> new TreeMap<>()).putIfAbsent(event.first(), event)
                 != null) {
             return false;
         }

@@ -2,14 +2,12 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import org.crdt4j.internal.OnDemand;
 
 /** Tracks which objects are empty, and since when. */
 final class EmptyObjects {
@@ -35,9 +33,9 @@ final class EmptyObjects {
 
     private void put(ObjectEntry<?, ?, ?> entry, long start) {
         since = OnDemand.map(since);
-since.put(entry, start);
+        since.put(entry, start);
         byTime = OnDemand.map(byTime, TreeMap::new);
-byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
+        byTime.computeIfAbsent(start, time -> new LinkedHashSet<>()).add(entry);
     }
 
     void forget(ObjectEntry<?, ?, ?> entry) {

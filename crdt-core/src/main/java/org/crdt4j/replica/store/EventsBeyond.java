@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.internal.SplitMix;
 
 /**
@@ -42,7 +41,7 @@ public final class EventsBeyond {
     void noteReflected(ReplicaId origin, long event) {
         if (event > received.contiguous(origin)) {
             inRows = OnDemand.set(inRows);
-inRows.add(origin);
+            inRows.add(origin);
         }
     }
 

@@ -2,10 +2,10 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.crdt4j.internal.OnDemand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +54,9 @@ final class NameTable {
                     return (ObjectEntry<?, ?, ?>) found;
                 }
             }
-            Map<String, ObjectEntry<?, ?, ?>> colliding = OnDemand.map(overflow, ConcurrentHashMap::new); overflow = colliding;
- return entry == null ? colliding.remove(name) : colliding.put(name, entry);
+            Map<String, ObjectEntry<?, ?, ?>> colliding = OnDemand.map(overflow, ConcurrentHashMap::new);
+            overflow = colliding;
+            return entry == null ? colliding.remove(name) : colliding.put(name, entry);
         }
     }
 

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +18,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
@@ -230,7 +229,7 @@ public final class ObjectStore {
         }
         if (hasPendingOperations(entry)) {
             pending = OnDemand.set(pending);
-pending.add(entry);
+            pending.add(entry);
         }
     }
 
@@ -274,7 +273,7 @@ pending.add(entry);
         entry.isIndexed = true;
         if (!entry.isReadable()) {
             unreadable = OnDemand.map(unreadable, ConcurrentSkipListMap::new);
-unreadable.put(keyOf(entry), entry);
+            unreadable.put(keyOf(entry), entry);
         }
         observe(entry);
     }

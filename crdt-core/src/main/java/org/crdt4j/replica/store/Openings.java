@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.Opening;
 import org.crdt4j.replica.message.Stamps;
@@ -190,7 +190,7 @@ public final class Openings {
 
     private void add(ReplicaId origin, long tag, long first, long last) {
         byOrigin = OnDemand.map(byOrigin);
-List<Span> spans = byOrigin.computeIfAbsent(origin, none -> new ArrayList<>(1));
+        List<Span> spans = byOrigin.computeIfAbsent(origin, none -> new ArrayList<>(1));
         Span latest = spans.isEmpty() ? null : spans.get(spans.size() - 1);
         if (latest != null && latest.tag == tag && latest.first <= first) {
             latest.last = Math.max(latest.last, last);
@@ -219,7 +219,7 @@ List<Span> spans = byOrigin.computeIfAbsent(origin, none -> new ArrayList<>(1));
     /** Forgets the openings of a replica from an event on. */
     public void forget(ReplicaId origin, long first) {
         byOrigin = OnDemand.map(byOrigin);
- byOrigin.computeIfPresent(origin, (same, spans) -> {
+        byOrigin.computeIfPresent(origin, (same, spans) -> {
             spans.removeIf(span -> span.first >= first);
             return spans.isEmpty() ? null : spans;
         });

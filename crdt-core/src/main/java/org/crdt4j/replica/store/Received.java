@@ -2,14 +2,13 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
-import java.util.HashSet;
 import java.util.Set;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.jspecify.annotations.Nullable;
 
 /** The events that are reflected on every object. The part without gaps is the version, which is also cached in its short form. Not thread-safe. */
@@ -130,12 +129,12 @@ public final class Received implements DotCover {
         version = null;
         if (isSteady && !origin.equals(raisedLast)) {
             raised = OnDemand.set(raised);
-raised.add(origin);
+            raised.add(origin);
             raisedLast = origin;
         }
         if (events.max(origin) > events.contiguous(origin)) {
             gaps = OnDemand.set(gaps);
-gaps.add(origin);
+            gaps.add(origin);
         } else if (!gaps.isEmpty()) {
             gaps.remove(origin);
         }

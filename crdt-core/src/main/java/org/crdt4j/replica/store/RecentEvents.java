@@ -31,7 +31,8 @@ public final class RecentEvents {
     /* A ring buffer. The lengths are stored separately, so that evicting an event does not read it: that would be a cache miss. */
     private @Nullable PushedEvent[] events = NO_EVENTS;
     private int[] lengths = NO_LENGTHS;
-    private final int most; private final int mostHeap;
+    private final int most;
+    private final int mostHeap;
     private int first;
     private int size;
     private long bytes;
@@ -42,7 +43,8 @@ public final class RecentEvents {
      * @param most the maximum number of events
      * @param mostHeap the approximate number of bytes that they may take
      */
-    public RecentEvents(int most, int mostHeap) { this.mostHeap = mostHeap;
+    public RecentEvents(int most, int mostHeap) {
+        this.mostHeap = mostHeap;
         this.most = most;
     }
 

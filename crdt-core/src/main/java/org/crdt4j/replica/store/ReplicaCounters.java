@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.internal.OnDemand;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +8,7 @@ import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.Refusal;
 
 /** The counters of a replica since it was opened. Guarded by the replica's lock, except for {@link #peerVersion}. */
@@ -41,14 +40,14 @@ public final class ReplicaCounters {
     /** Counts a refused message. */
     public void refused(CrdtException refusal) {
         refused = OnDemand.map(refused, TreeMap::new);
-refused.merge(refusal.getClass().getSimpleName(), 1L, Long::sum);
+        refused.merge(refusal.getClass().getSimpleName(), 1L, Long::sum);
     }
 
     /** Counts a refused part of a message whose other parts were accepted. */
     public void refused(String object, CrdtException refusal) {
         refused(refusal);
         refusedParts = OnDemand.list(refusedParts);
-refusedParts.add(new Refusal(object, refusal));
+        refusedParts.add(new Refusal(object, refusal));
     }
 
     /** Returns the refused parts of the present message. The caller must not change the list. */

@@ -15,7 +15,7 @@ public class SyncRules {
 
     public static final SyncRules STANDARD = new SyncRules();
 
- public static final long MAX_EVENTS = 1L << 48;
+    public static final long MAX_EVENTS = 1L << 48;
 
     /** Whether a peer at this version needs a scan, because events that it lacks may have left the change index. */
     public boolean isBelowFloor(VersionVector seen, VersionVector floor) {

@@ -2,7 +2,6 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.HashMap;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
@@ -11,6 +10,7 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.internal.Article;
+import org.crdt4j.internal.OnDemand;
 
 /**
  * The objects that could not be encoded for sending or storing. They are retried each time, and do not block other objects. Guarded by the
@@ -30,10 +30,10 @@ public final class UnencodableObjects {
                 ? String.valueOf(failure.getMessage())
                 : failure.toString();
         failures = OnDemand.map(failures);
-failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
+        failures.merge(failure.getClass().getSimpleName(), 1L, Long::sum);
         if (!reason.equals(reasons.get(entry.name())) && reasons.size() < MAX_REASONS) {
             reasons = OnDemand.map(reasons);
-reasons.put(entry.name(), reason);
+            reasons.put(entry.name(), reason);
             LOG.log(
                     System.Logger.Level.WARNING,
                     "object '" + PrintableText.escape(entry.name())

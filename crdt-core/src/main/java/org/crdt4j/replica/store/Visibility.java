@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.internal.OnDemand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class Visibility {
     public void close(ObjectEntry<?, ?, ?> entry, ObjectEntry<?, ?, ?> copy) {
         if (!entry.isClosed()) {
             copies = OnDemand.map(copies, ConcurrentHashMap::new);
-copies.put(entry, copy);
+            copies.put(entry, copy);
         }
         close(entry);
     }

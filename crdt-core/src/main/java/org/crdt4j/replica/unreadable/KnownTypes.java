@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
-import java.util.HashMap;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.error.IncompatibleTypeException;
@@ -17,9 +16,9 @@ public final class KnownTypes {
 
     private final SyncRules rules;
     private final Function<String, ? extends Optional<? extends CrdtType<?, ?, ?>>> builtin;
-    
-/* replaced by a copy for each new type, since there are few */
- private volatile Map<String, CrdtType<?, ?, ?>> added = Map.of();
+
+    /* replaced by a copy for each new type, since there are few */
+    private volatile Map<String, CrdtType<?, ?, ?>> added = Map.of();
 
     public KnownTypes(
             SyncRules rules,

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.unreadable;
 
-import java.util.Collections;
-import org.crdt4j.internal.OnDemand;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +25,7 @@ import org.crdt4j.crdt.WireOutput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.large.Assembly;
 import org.crdt4j.replica.large.LargeRow;
@@ -117,7 +116,7 @@ public final class UnreadableObjects {
     /* A type may only be missing until the application gets its first handle, so this is not a warning. */
     private void log(UnreadableEntry entry) {
         logged = OnDemand.set(logged);
-if (logged.size() < MAX_LOGGED
+        if (logged.size() < MAX_LOGGED
                 && logged.add(String.valueOf(entry.reason().getMessage()))) {
             Level level = types.get(entry.type().name()) == null ? Level.INFO : Level.WARNING;
             LOGGER.log(level, "{0}: {1}", replica, entry.refusal().getMessage());
