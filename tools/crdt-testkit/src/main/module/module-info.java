@@ -4,9 +4,11 @@ module org.crdt4j.testkit {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
     requires static com.fasterxml.jackson.databind;
+    requires static org.crdt4j.spaces;
     requires jdk.management;
 
     exports org.crdt4j.testkit;
     exports org.crdt4j.testkit.conformance;
     exports org.crdt4j.testkit.proxy;
+    exports org.crdt4j.testkit.store;
 }

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.SQLException;
+import java.util.Set;
+import org.crdt4j.spaces.store.StoreException;
+
+/** Turns what a driver throws into what a store throws. */
+final class Failures {
+    /** A prepared statement exists twice, or not at all. */
+    private static final Set<String> OF_POOLERS = Set.of("42P05", "26000");
+
+    private Failures() {}
+
+    static StoreException of(String action, SQLException failure) {
+        String advice = OF_POOLERS.contains(String.valueOf(failure.getSQLState()))
+                ? " (behind PgBouncer in transaction mode, add prepareThreshold=0 to the URL)"
+                : "";
+        return new StoreException("cannot " + action + ": " + failure.getMessage() + advice, failure);
+    }
+}

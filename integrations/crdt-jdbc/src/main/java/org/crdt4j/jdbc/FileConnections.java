@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/** Two connections to a file of SQLite, so that a read does not wait for a commit to reach the disk. */
+final class FileConnections implements Connections {
+    private static final int BUSY_MILLIS = 30_000;
+    private static final int SQLITE_BUSY = 5;
+
+    private final String url;
+    private final Line writer = new Line();
+    private final Line reader = new Line();
+    private volatile boolean closed;
+
+    FileConnections(Path file) {
+        url = "jdbc:sqlite:" + file.toUri(); // in a plain path, a question mark would begin options
+        try {
+            DriverManager.getDriver(url);
+        } catch (SQLException missing) {
+            throw new IllegalStateException(
+                    "a store in a file needs the driver of SQLite: add the dependency org.xerial:sqlite-jdbc", missing);
+        }
+        try {
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory != null && !Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
+        } catch (IOException failure) {
+            throw new StoreException("cannot create the directory of " + file, failure);
+        }
+    }
+
+    @Override
+    public <R extends @Nullable Object> R use(boolean writes, Session.Work<R> work) throws SQLException {
+        return (writes ? writer : reader).use(work);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        reader.discard();
+        writer.discard();
+    }
+
+    private static void configure(Session session) throws SQLException {
+        session.execute("pragma busy_timeout = " + BUSY_MILLIS);
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                session.execute("pragma journal_mode = wal");
+                break;
+            } catch (
+                    SQLException
+                            failure) { // of two that switch a new file at once, SQLite lets one fail without waiting
+                if ((failure.getErrorCode() & 0xff) != SQLITE_BUSY
+                        || System.nanoTime() - start > BUSY_MILLIS * 1_000_000L) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(5_000_000);
+            }
+        }
+        session.execute("pragma synchronous = full");
+        session.execute("pragma fullfsync = on"); // macOS does not flush the drive otherwise
+        session.execute("pragma secure_delete = on");
+        session.execute("pragma journal_size_limit = 4194304");
+    }
+
+    /** One connection, opened on use and again after a failure. */
+    private final class Line {
+        private final ReentrantLock lock = new ReentrantLock(true);
+        private @Nullable Session session;
+
+        <R extends @Nullable Object> R use(Session.Work<R> work) throws SQLException {
+            lock.lock();
+            try {
+                if (closed) {
+                    throw new SQLException("the store is closed");
+                }
+                Session current = session;
+                if (current == null) {
+                    current = new Session(DriverManager.getConnection(url));
+                    session = current;
+                    configure(current);
+                }
+                return work.on(current);
+            } catch (SQLException failure) {
+                discard(); // the driver closes a statement that has failed
+                throw failure;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        void discard() {
+            lock.lock();
+            try {
+                if (session != null) {
+                    session.connection().close();
+                }
+            } catch (SQLException failure) {
+                Listeners.LOG.log(Level.DEBUG, "cannot close " + url, failure);
+            } finally {
+                session = null;
+                lock.unlock();
+            }
+        }
+    }
+}

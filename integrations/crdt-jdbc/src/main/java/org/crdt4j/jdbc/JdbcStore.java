@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store in PostgreSQL or SQLite. The application adds the driver: {@code org.postgresql:postgresql} or {@code org.xerial:sqlite-jdbc}.
+ *
+ * <p>A store on a {@code DataSource} connects on first use. That throws {@link IllegalStateException} if the database is of another kind, or
+ * lacks the tables: see {@link #createSchema()} and {@link Database#schema()}.
+ *
+ * <p>After restoring a backup, run {@code delete from crdt_identity} before any process connects.
+ */
+public final class JdbcStore implements Store {
+    private interface Call<R extends @Nullable Object> {
+        R on(Dialect dialect) throws SQLException;
+    }
+
+    private final Connections connections;
+    private final @Nullable PoolConnections listening;
+    private final Listeners listeners = new Listeners();
+    private final Notifications notifications = new Notifications();
+    private final AtomicReference<@Nullable Dialect> dialect = new AtomicReference<>();
+    private volatile boolean checked;
+    private volatile boolean closed;
+    private @Nullable Receiver receiver;
+
+    private JdbcStore(Connections connections, @Nullable PoolConnections listening) {
+        this.connections = connections;
+        this.listening = listening;
+    }
+
+    /**
+     * Returns a store that borrows connections from a pool, and never closes the pool. With PostgreSQL it keeps one to hear of other
+     * processes, unless the pool has none to spare.
+     *
+     * @param pool gives connections that are in no transaction of the application
+     */
+    public static JdbcStore of(DataSource pool) {
+        PoolConnections connections = new PoolConnections(Objects.requireNonNull(pool, "pool"));
+        return new JdbcStore(connections, connections);
+    }
+
+    /**
+     * Returns a store that hears of other processes on a connection from a second source. Use it behind PgBouncer, or with a small pool.
+     *
+     * @param listening connects directly to the same database and schema
+     */
+    public static JdbcStore of(DataSource pool, DataSource listening) {
+        return new JdbcStore(
+                new PoolConnections(Objects.requireNonNull(pool, "pool")),
+                new PoolConnections(Objects.requireNonNull(listening, "listening")));
+    }
+
+    /**
+     * Opens a store in a file of SQLite. The file, its directory and the tables are created if they are missing.
+     *
+     * @throws IllegalStateException if the driver of SQLite is missing
+     * @throws StoreException if the file cannot be opened, or is no database
+     */
+    public static JdbcStore file(Path file) {
+        JdbcStore store = new JdbcStore(new FileConnections(file), null);
+        try {
+            store.createSchema("open " + file).listeners.listening();
+            return store;
+        } catch (RuntimeException failure) {
+            store.close();
+            throw failure;
+        }
+    }
+
+    /** Creates the tables unless they exist, and returns this store. Any number of processes may do so at once. */
+    public JdbcStore createSchema() {
+        return createSchema("create the tables");
+    }
+
+    private JdbcStore createSchema(String action) {
+        try {
+            Schema.create(detect());
+        } catch (SQLException failure) {
+            throw Failures.of(action, failure);
+        }
+        return call(action, ready -> this);
+    }
+
+    @Override
+    public Lease lease(Duration duration) {
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, null, duration))
+                .orElseThrow();
+    }
+
+    @Override
+    public Optional<Lease> lease(long identity, Duration duration) {
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, duration));
+    }
+
+    @Override
+    public Set<Long> identities() {
+        return Set.copyOf(query(
+                "read the identities",
+                session -> session.query("select id from crdt_identity", row -> row.getLong(1))));
+    }
+
+    @Override
+    public Log read(String space, long after) {
+        Store.checkName(space);
+        return query("read a space", session -> Logs.read(session, space, after));
+    }
+
+    @Override
+    public Map<String, Head> heads(Collection<String> spaces) {
+        List<String> names = spaces.stream().map(Store::checkName).toList();
+        Map<String, Head> heads = call("read the heads of spaces", ready -> ready.heads(names));
+        names.forEach(name -> heads.putIfAbsent(name, Head.NONE));
+        return heads;
+    }
+
+    @Override
+    public List<String> list(String prefix, String after, int limit) {
+        checkPage(limit, prefix, after);
+        return query("list spaces", session -> Logs.list(session, prefix, after, limit));
+    }
+
+    @Override
+    public List<Changed> feed(long after, int limit) {
+        checkPage(limit);
+        return call("read the feed", ready -> {
+            ready.advanceFeed();
+            return ready.statement(session -> Logs.feed(session, after, limit));
+        });
+    }
+
+    @Override
+    public boolean snapshot(String space, Head head, byte[] data) {
+        Store.checkName(space);
+        return head.position() > 0 && call("save a snapshot", ready -> ready.snapshot(space, head, data));
+    }
+
+    @Override
+    public Head delete(String space) {
+        Store.checkName(space);
+        long tag = JdbcLease.RANDOM.nextLong();
+        Head head = call(
+                "delete a space",
+                ready -> ready.transaction(session -> {
+                    ready.announceDeletion(session, space, tag);
+                    return Logs.delete(session, space, tag);
+                }));
+        listeners.changed(space, tag, 0);
+        return head;
+    }
+
+    @Override
+    public byte @Nullable [] mark(String space, String name) {
+        Store.checkName(space);
+        Store.checkName(name);
+        return query("read a mark", session -> Optional.ofNullable(Logs.mark(session, space, name)))
+                .orElse(null);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // does not see the annotation of the values in the class file of the interface
+    public boolean mark(
+            String space,
+            int generation,
+            String name,
+            byte @Nullable [] expected,
+            Map<String, byte @Nullable []> writes) {
+        Store.checkName(space);
+        Store.checkName(name);
+        writes.keySet().forEach(Store::checkName);
+        return call("write marks", ready -> ready.mark(space, generation, name, expected, writes));
+    }
+
+    @Override
+    public List<Mark> marks(String space, String prefix, String after, int limit) {
+        Store.checkName(space);
+        checkPage(limit, prefix, after);
+        return query("list marks", session -> Logs.marks(session, space, prefix, after, limit));
+    }
+
+    @Override
+    public List<Mark> marksNamed(String name, String afterSpace, int limit) {
+        Store.checkName(name);
+        checkPage(limit, afterSpace);
+        return query("list marks", session -> Logs.marksNamed(session, name, afterSpace, limit));
+    }
+
+    @Override
+    public void signal(String space, byte[] data) {
+        Store.checkName(space);
+        if (data.length > MAX_SIGNAL_BYTES) {
+            throw new IllegalArgumentException("a signal has at most " + MAX_SIGNAL_BYTES + " bytes");
+        }
+        listeners.signalled(space, data);
+        call("send a signal", ready -> {
+            ready.signal(space, data);
+            return this;
+        });
+    }
+
+    @Override
+    public Subscription listen(Listener listener) {
+        Subscription subscription = listeners.add(listener);
+        synchronized (this) {
+            if (receiver == null && listening != null && !closed) {
+                Supplier<Dialect> ready = () -> call("listen", each -> each);
+                receiver = new Receiver(ready, listening, listening == connections, notifications, listeners);
+                receiver.start();
+            }
+        }
+        return subscription;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        listeners.clear();
+        if (receiver != null) {
+            receiver.close();
+        }
+        connections.close();
+        Dialect known = dialect.get();
+        if (known != null) {
+            known.close();
+        }
+    }
+
+    private <R> R query(String action, Session.Work<R> work) {
+        return call(action, ready -> ready.statement(work));
+    }
+
+    private <R> R call(String action, Call<R> call) {
+        try {
+            Dialect ready = detect();
+            if (!checked) {
+                Schema.check(ready);
+                checked = true;
+            }
+            return call.on(ready);
+        } catch (SQLException failure) {
+            throw Failures.of(action, failure);
+        }
+    }
+
+    private Dialect detect() throws SQLException {
+        if (closed) {
+            throw new SQLException("the store is closed");
+        }
+        if (dialect.get() == null) {
+            dialect.compareAndSet(null, connections.use(false, this::dialectOf));
+        }
+        return Objects.requireNonNull(dialect.get());
+    }
+
+    private Dialect dialectOf(Session session) throws SQLException {
+        String product = session.connection().getMetaData().getDatabaseProductName();
+        if (product.equals("SQLite")) {
+            return new Sqlite(connections, session);
+        }
+        if (product.equals("PostgreSQL")) {
+            product = session.text("select version()"); // other databases use its driver
+            if (product.startsWith("PostgreSQL ") && !product.contains("-YB-") && !product.contains("Redshift")) {
+                return new Postgres(connections, notifications);
+            }
+        }
+        throw new IllegalStateException("crdt-jdbc works with PostgreSQL and SQLite, but the database is " + product
+                + ": use one of these, or implement org.crdt4j.spaces.store.Store");
+    }
+
+    private static void checkPage(int limit, String... bounds) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("the limit is negative: " + limit);
+        }
+        for (String bound : bounds) {
+            if (!bound.isEmpty()) {
+                Store.checkName(bound);
+            }
+        }
+    }
+}

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.spaces.store.Store.Append;
+import org.crdt4j.spaces.store.Store.Change;
+import org.crdt4j.spaces.store.Store.Head;
+import org.jspecify.annotations.Nullable;
+
+/** SQLite. It has one writer at a time and no round trips, so each write is a transaction of plain statements. */
+final class Sqlite implements Dialect {
+    private static final String NOW = "cast(round((julianday('now') - 2440587.5) * 86400000) as integer)";
+    private static final String HEAD = "select generation, pos, tag from crdt_space where space = ?";
+    private static final String PUT_MARK = "insert or replace into crdt_mark (space, name, data) values (?, ?, ?)";
+
+    private final Connections connections;
+
+    /** SQLite lets a second writer sleep and try again, which is slow and unfair. */
+    private final ReentrantLock writing = new ReentrantLock(true);
+
+    /** Null for a database in memory. */
+    private final @Nullable Path file;
+
+    private final @Nullable LeaseLocks locks;
+
+    Sqlite(Connections connections, Session session) throws SQLException {
+        this.connections = connections;
+        String name = session.text("select file from pragma_database_list where name = 'main'");
+        file = name.isEmpty() ? null : Path.of(name);
+        locks = file == null ? null : new LeaseLocks(Path.of(name + "-leases"));
+    }
+
+    @Override
+    public Database database() {
+        return Database.SQLITE;
+    }
+
+    @Override
+    public <R extends @Nullable Object> R statement(Session.Work<R> work) throws SQLException {
+        return connections.use(false, work);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R transaction(Session.Work<R> work) throws SQLException {
+        writing.lock();
+        try {
+            return connections.use(true, session -> session.transaction("begin immediate", work));
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    @Override
+    public boolean hasTables(Session session) throws SQLException {
+        String encoding = session.text("pragma encoding");
+        if (!encoding.equals("UTF-8")) {
+            throw new IllegalStateException("spaces need a database with the encoding UTF-8, but this has " + encoding);
+        }
+        return !session.query("select 1 from sqlite_master where name = 'crdt_store'", row -> true)
+                .isEmpty();
+    }
+
+    /** Does nothing, since a transaction locks the whole file. */
+    @Override
+    public void lockSchema(Session session) {}
+
+    @Override
+    public String now() {
+        return NOW;
+    }
+
+    /** Tells the file from its copies. The number of the device is left out, since it may change when the host starts. */
+    @Override
+    public String lineage(Session session) throws SQLException {
+        if (file == null) {
+            return "";
+        }
+        try {
+            boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+            return Files.getAttribute(file, unix ? "unix:ino" : "creationTime").toString();
+        } catch (IOException failure) {
+            throw new SQLException("cannot read the attributes of " + file, failure);
+        }
+    }
+
+    @Override
+    public String expired() {
+        return "expires < " + NOW;
+    }
+
+    @Override
+    public boolean hasEnded(long life) {
+        return locks != null && locks.isFree(life);
+    }
+
+    @Override
+    public void hold(long life, boolean held) {
+        if (locks != null && held) {
+            locks.lock(life);
+        } else if (locks != null) {
+            locks.unlock(life);
+        }
+    }
+
+    @Override
+    public @Nullable Map<String, Head> append(Claim claim, List<Append> batch, long tag) throws SQLException {
+        return this.<@Nullable Map<String, Head>>transaction(session -> {
+            List<Long> now = session.query(
+                    "update crdt_identity set beat = ?, expires = " + NOW + " + duration"
+                            + " where id = ? and life = ? and beat >= ? and beat < ? returning expires - duration",
+                    row -> row.getLong(1),
+                    claim.beat(),
+                    claim.identity(),
+                    claim.life(),
+                    claim.confirmed(),
+                    claim.beat());
+            if (now.isEmpty()) {
+                return null;
+            }
+            Map<String, Head> heads = new HashMap<>();
+            for (Append append : batch) {
+                Head before = head(session, append.space());
+                if (before.generation() == append.generation()) {
+                    heads.put(append.space(), write(session, append, before, tag, now.get(0)));
+                }
+            }
+            return heads;
+        });
+    }
+
+    private static Head write(Session session, Append append, Head before, long tag, long now) throws SQLException {
+        for (Map.Entry<String, byte[]> mark : append.marks().entrySet()) {
+            session.update(PUT_MARK, append.space(), mark.getKey(), mark.getValue());
+        }
+        if (append.changes().isEmpty()) {
+            return before;
+        }
+        Head after = new Head(
+                before.generation(), before.position() + append.changes().size(), tag);
+        session.update(
+                "insert into crdt_space (space, pos, tag, millis, dirty) values (?, ?, ?, ?, true) on conflict (space) do update"
+                        + " set pos = excluded.pos, tag = excluded.tag, millis = max(millis, excluded.millis), dirty = true",
+                append.space(),
+                after.position(),
+                tag,
+                now);
+        long position = before.position();
+        for (Change change : append.changes()) {
+            session.update(
+                    "insert into crdt_change (space, pos, tag, millis, author, data)"
+                            + " select space, ?, tag, millis, ?, ? from crdt_space where space = ?",
+                    ++position,
+                    change.author(),
+                    change.data(),
+                    append.space());
+        }
+        return after;
+    }
+
+    private static Head head(Session session, String space) throws SQLException {
+        List<Head> found = session.query(HEAD, Logs::head, space);
+        return found.isEmpty() ? Head.NONE : found.get(0);
+    }
+
+    @Override
+    public Map<String, Head> heads(Collection<String> spaces) throws SQLException {
+        return statement(session -> session.transaction("begin", same -> {
+            Map<String, Head> heads = new HashMap<>();
+            for (String space : spaces) {
+                heads.put(space, head(session, space));
+            }
+            return heads;
+        }));
+    }
+
+    @Override
+    public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
+        return transaction(session -> {
+            int found = session.update(
+                    "update crdt_space set snapshot_pos = ?3 where space = ?1 and generation = ?2 and ((pos = ?3 and tag = ?4)"
+                            + " or ?4 = (select tag from crdt_change where space = ?1 and pos = ?3))",
+                    space,
+                    head.generation(),
+                    head.position(),
+                    head.tag());
+            if (found == 1) {
+                session.update("delete from crdt_change where space = ? and pos <= ?", space, head.position());
+                session.update(
+                        "insert or replace into crdt_snapshot (space, pos, data) values (?, ?, ?)",
+                        space,
+                        head.position(),
+                        data);
+            }
+            return found == 1;
+        });
+    }
+
+    @Override
+    public boolean mark(
+            String space,
+            int generation,
+            String name,
+            byte @Nullable [] expected,
+            Map<String, byte @Nullable []> writes)
+            throws SQLException {
+        return transaction(session -> {
+            if (head(session, space).generation() != generation
+                    || !Arrays.equals(Logs.mark(session, space, name), expected)) {
+                return false;
+            }
+            for (Map.Entry<String, byte @Nullable []> write : writes.entrySet()) {
+                if (write.getValue() == null) {
+                    session.update("delete from crdt_mark where space = ? and name = ?", space, write.getKey());
+                } else {
+                    session.update(PUT_MARK, space, write.getKey(), write.getValue());
+                }
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public void advanceFeed() throws SQLException {
+        String due = "select space from crdt_space where dirty order by feed limit ?";
+        if (statement(session -> session.query(due, row -> true, 1)).isEmpty()) {
+            return;
+        }
+        transaction(session -> {
+            long number = session.query("select feed from crdt_store", row -> row.getLong(1))
+                    .get(0);
+            for (String space : session.query(due, row -> row.getString(1), FEED_STEP)) {
+                session.update("update crdt_space set dirty = false, feed = ? where space = ?", ++number, space);
+            }
+            return session.update("update crdt_store set feed = ?", number);
+        });
+    }
+
+    @Override
+    public void close() {
+        if (locks != null) {
+            locks.close();
+        }
+    }
+}
