@@ -126,6 +126,17 @@ public final class ReplicaLog {
         lock.changing(() -> receive(messages), true);
     }
 
+    /** Like {@link Replica#receive} for a trusted message, whatever its timestamps are. The reaction says whether all of it was applied. */
+    public Reaction replayOne(byte[] message) {
+        return lock.changing(
+                () -> {
+                    Reaction[] reaction = new Reaction[1];
+                    state.settings().clock().acceptingAnyTime(() -> reaction[0] = reception.apply(message));
+                    return reaction[0];
+                },
+                true);
+    }
+
     private List<byte[]> receive(List<byte[]> messages) {
         state.settings().clock().acceptingAnyTime(() -> {
             for (byte[] message : messages) {

@@ -133,15 +133,15 @@ final class Resident extends Cached {
     }
 
     /** Records that a batch is the last entry of a log with this head. */
-    void stored(Unconfirmed.Batch batch, Head after) {
+    void stored(Unconfirmed.Batch batch, long bytes, Head after) {
         boolean follows;
         synchronized (this) {
             follows = after.position() == head.position() + 1; // no other process wrote in between
             if (follows) {
                 head = after;
-                footprint.add(Replay.size(batch.messages()), 1);
+                footprint.add(bytes, 1);
             } else if (after.position() > head.position()) {
-                footprint.add(Replay.size(batch.messages()), 0);
+                footprint.add(bytes, 0);
             }
         }
         unconfirmed.confirm(batch);

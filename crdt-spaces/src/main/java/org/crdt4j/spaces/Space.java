@@ -20,6 +20,7 @@ import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
+import org.crdt4j.replica.TypeConflict;
 
 /**
  * A named group of objects, with the handles of a {@link Replica}. A change is made in memory and returns at once. It is stored a moment
@@ -155,6 +156,11 @@ public final class Space extends RoutedObjects {
     /** {@return the objects that cannot be read until a class or type is registered} */
     public List<Refusal> unreadable() {
         return with(ANY_OBJECT, Replica::unreadable);
+    }
+
+    /** {@return the names that processes have created with different types, like {@link Replica#typeConflicts}} */
+    public List<TypeConflict> typeConflicts() {
+        return with(ANY_OBJECT, Replica::typeConflicts);
     }
 
     /**

@@ -7,7 +7,7 @@ package org.crdt4j.spaces;
  * @param loaded spaces in memory
  * @param memory the estimate of their heap in bytes, see {@link SpacesBuilder#memory}
  * @param unconfirmed spaces with changes that the store has not confirmed yet
- * @param behind loaded spaces with a stored change that is refused here, for example because its writer's clock is ahead
+ * @param behind loaded spaces with a stored change that is refused here, for example because it exceeds the limits of the codec
  * @param isStoring whether the last commit, or renewal of the lease, has succeeded
  * @param loads how often a space was loaded; if this grows as fast as spaces are used, the memory is too small
  * @param commits commits with changes, each for one or more spaces

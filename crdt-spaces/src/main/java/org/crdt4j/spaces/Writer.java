@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
@@ -27,7 +29,7 @@ final class Writer implements Runnable {
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Flight(Resident resident, Unconfirmed.Batch batch) {}
+    private record Flight(Resident resident, Unconfirmed.Batch batch, long bytes) {}
 
     private final Engine engine;
     private final long renewalNanos;
@@ -128,8 +130,9 @@ final class Writer implements Runnable {
             } else if (batch != null && !names.add(resident.name)) {
                 request(resident); // the other one has ended meanwhile
             } else if (batch != null) {
-                flights.add(new Flight(resident, batch));
-                Store.Change change = new Store.Change(engine.settings.name(), Entries.pack(batch.messages()));
+                List<byte[]> joined = ReplicaLog.of(resident.replica).join(batch.messages());
+                flights.add(new Flight(resident, batch, Replay.size(joined)));
+                Store.Change change = new Store.Change(engine.settings.name(), Entries.pack(joined));
                 appends.add(new Store.Append(resident.name, resident.generation(), List.of(change)));
             }
         }
@@ -160,7 +163,7 @@ final class Writer implements Runnable {
             if (head == null) {
                 drop(flight.resident, Reason.DELETED);
             } else {
-                flight.resident.stored(flight.batch, head);
+                flight.resident.stored(flight.batch, flight.bytes, head);
             }
         }
     }

@@ -62,7 +62,7 @@ final class SpacesTest {
         }
 
         assertEquals(0, one.spaces().stats().memory());
-        assertEquals(Set.of("milk", "tea", "rice"), cart.elements());
+        assertEquals(Set.of("milk", "tea", "rice"), cart.snapshot());
         assertFalse(ann.readToken().toText().contains(","), "one writer");
     }
 
@@ -328,9 +328,9 @@ final class SpacesTest {
         ann.importFrom(file);
 
         for (Running each : List.of(one, processes.start())) {
-            assertEquals(Set.of("milk", "tea"), each.space("bob").set("cart").elements());
+            assertEquals(Set.of("milk", "tea"), each.space("bob").set("cart").snapshot());
             assertEquals(5, each.space("bob").counter("n").value());
-            assertEquals(Set.of("milk", "rice"), each.space("ann").set("cart").elements());
+            assertEquals(Set.of("milk", "rice"), each.space("ann").set("cart").snapshot());
         }
         try (Replica replica = Replica.builder("plain").open()) {
             assertEquals(List.of(), replica.importFrom(file));

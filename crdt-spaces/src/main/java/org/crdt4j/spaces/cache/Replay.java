@@ -2,8 +2,10 @@
 package org.crdt4j.spaces.cache;
 
 import java.util.List;
+import java.util.function.Function;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the messages of a log to a replica. */
@@ -13,19 +15,25 @@ public final class Replay {
 
     private Replay() {}
 
-    /** Applies what can be applied. Returns why something was not, or null. A reader must not pass such messages: they may be taken later. */
+    /**
+     * Applies what can be applied, whatever its timestamps are: a wrong clock must not hide confirmed changes.
+     *
+     * @return why something was not applied, or null. A reader must not pass such messages, since they may be taken later
+     */
     public static @Nullable String apply(Replica replica, List<byte[]> messages) {
+        Function<byte[], Reaction> receiver = ReplicaLog.of(replica)::replayOne;
         String problem = null;
         for (byte[] message : messages) {
-            String reason = apply(replica, message);
+            String reason = apply(receiver, message);
             problem = problem == null ? reason : problem;
         }
         return problem;
     }
 
-    private static @Nullable String apply(Replica replica, byte[] message) {
+    /** Passes one message to a receiver. Returns why it was not applied, or null. */
+    public static @Nullable String apply(Function<byte[], Reaction> receiver, byte[] message) {
         try {
-            Reaction reaction = replica.receive(message);
+            Reaction reaction = receiver.apply(message);
             return switch (reaction.outcome()) {
                 case APPLIED -> null;
                 case WAITING -> "it builds on a change that has not come";

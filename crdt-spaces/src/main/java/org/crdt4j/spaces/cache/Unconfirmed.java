@@ -140,8 +140,8 @@ public final class Unconfirmed {
         ReplicaId identity = replica.id();
         own(identity);
         VersionVector version = replica.version();
-        List<byte[]> messages = new ArrayList<>();
-        replica.messagesSince(inLog(version)).forEachRemaining(messages::add);
+        /* made in one step: a state with parts of later events would be stored without their numbers */
+        List<byte[]> messages = replica.deltasSince(inLog(version));
         synchronized (this) {
             changes.removeIf(change -> change.origin != null);
             add(identity, version.get(identity), messages);

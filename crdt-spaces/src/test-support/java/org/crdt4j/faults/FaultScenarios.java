@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.faults;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.LONG;
+import static org.crdt4j.faults.Processes.done;
+import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.house.Scale;
+import org.crdt4j.replica.ReadToken;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.LostChangesException;
+import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The rules by which spaces lose nothing that was confirmed. Each test arranges the one order of events in which its rule matters. */
+public abstract class FaultScenarios {
+
+    private static final String FILLER = "x".repeat(20_000); // makes a snapshot due
+
+    protected Processes processes;
+    protected Path directory;
+
+    protected abstract Store newStore();
+
+    @BeforeEach
+    public final void open(@TempDir Path temporary) {
+        directory = temporary;
+        processes = new Processes(newStore());
+    }
+
+    @AfterEach
+    public final void close() {
+        processes.close();
+    }
+
+    protected static void add(Space space, String item) {
+        space.<String>set("cart").add(item);
+    }
+
+    protected static void addStored(Space space, String item) {
+        stored(space, () -> add(space, item));
+    }
+
+    protected static Set<String> cart(Space space) {
+        return space.<String>set("cart").snapshot();
+    }
+
+    protected final Running deaf() {
+        return processes.start(new Line(processes.store).deaf(), same -> same);
+    }
+
+    private static Reason reasonOf(CompletableFuture<Void> failing) {
+        CompletionException failure = assertThrows(CompletionException.class, () -> done(failing));
+        return assertInstanceOf(LostChangesException.class, failure.getCause()).reason();
+    }
+
+    private static int writers(Space space) {
+        return VersionVector.parse(space.readToken().toText()).size();
+    }
+
+    @Test
+    public void fencedProcess_storesNothingMore_getsItsChangesBack_andGoesOn() {
+        Running paused = deaf();
+        Space ann = paused.space("ann");
+        Set<String> view = ConcurrentHashMap.newKeySet();
+        ann.<String>set("cart").onChange(change -> {
+            view.addAll(change.change().added());
+            view.removeAll(change.change().removed());
+        });
+        addStored(ann, "milk");
+        Line.Held commit = paused.line().holdBefore("append");
+        CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
+        commit.awaitArrival();
+        add(ann, "jam");
+        paused.line().loseLease();
+        addStored(processes.start().space("ann"), "rice"); // under the same identity and number as the tea
+
+        commit.resume();
+
+        assertEquals(Reason.FENCED, reasonOf(tea));
+        until(() -> !paused.losses().isEmpty() && view.equals(Set.of("milk", "rice")));
+        assertEquals(
+                Set.of("milk", "tea", "jam"),
+                paused.losses().get(0).copy().set("cart").snapshot());
+        addStored(ann, "salt");
+        assertEquals(Set.of("milk", "rice", "salt"), cart(processes.start().space("ann")));
+        assertEquals(1, paused.losses().size());
+        assertEquals(1, paused.spaces().stats().fences());
+    }
+
+    @Test
+    public void changeThatEndsAfterTheFence_isNotStoredUnderTheNextLease() {
+        Running paused = deaf();
+        Space ann = paused.space("ann");
+        addStored(ann, "milk");
+        paused.line().loseLease();
+        addStored(processes.start().space("ann"), "rice");
+
+        CompletableFuture<Void> tea = ann.confirm(() -> ann.update(tx -> {
+            tx.<String>set("cart").add("tea");
+            done(CompletableFuture.runAsync(() -> add(paused.space("bob"), "notices the fence")));
+            until(() -> paused.spaces().stats().fences() == 1);
+        }));
+
+        assertEquals(Reason.FENCED, reasonOf(tea));
+        addStored(paused.space("bob"), "is stored after the tea would be");
+        assertEquals(2, processes.store.read("ann", 0).entries().size());
+        until(() -> paused.losses().size() == 2);
+    }
+
+    @Test
+    public void spaceThatWasReadBeforeTheLease_isReadAgain() {
+        Running loading = deaf();
+        Running ending = processes.start();
+        Line.Held read = loading.line().holdAfter("read");
+        CompletableFuture<Set<String>> first = CompletableFuture.supplyAsync(() -> cart(loading.space("ann")));
+        read.awaitArrival();
+        addStored(ending.space("ann"), "milk");
+        loading.line().loseLease();
+        processes.start(); // takes that identity
+        ending.spaces().close();
+        Space bob = loading.space("bob");
+        assertEquals(Reason.FENCED, reasonOf(bob.confirm(() -> add(bob, "notices the fence"))));
+        addStored(bob, "under the identity that wrote the milk");
+
+        read.resume();
+        done(first);
+        addStored(loading.space("ann"), "tea");
+
+        assertEquals(Set.of("milk", "tea"), cart(processes.start().space("ann")));
+    }
+
+    @Test
+    public void export_hasNothingUnconfirmed() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        Path file = directory.resolve("ann.crdt");
+        addStored(ann, "milk");
+        Line.Held read = one.line().holdBefore("read");
+        CompletableFuture<Void> export = CompletableFuture.runAsync(() -> ann.exportTo(file));
+        read.awaitArrival();
+        Line.Held commit = one.line().holdBefore("append");
+        add(ann, "tea");
+
+        read.resume();
+        done(export);
+        commit.resume();
+
+        try (Replica replica = Replica.builder("plain").open()) {
+            replica.importFrom(file);
+            assertEquals(Set.of("milk"), replica.set("cart").snapshot());
+        }
+    }
+
+    @Test
+    public void deletedSpace_staysDeleted_andItsEventNumbersAreNotUsedAgain() throws InterruptedException {
+        Running late = deaf();
+        Space ann = late.space("ann");
+        addStored(ann, "milk");
+        ReadToken before = ann.readToken();
+        processes.start().space("ann").delete();
+
+        assertEquals(Reason.DELETED, reasonOf(ann.confirm(() -> add(ann, "tea"))));
+
+        until(() -> late.losses().size() == 1);
+        addStored(ann, "rice");
+        assertEquals(Set.of("rice"), cart(processes.start().space("ann")));
+        assertFalse(ann.await(before, Duration.ZERO), "the rice must not pass for the milk");
+    }
+
+    @Test
+    public void unconfirmedSpace_isNotUnloaded() {
+        Running one = processes.start(builder -> builder.memory(1).patience(Duration.ofMillis(1)));
+        Space ann = one.space("ann");
+        Line.Held commit = one.line().holdBefore("append");
+        CompletableFuture<Void> milk = ann.confirm(() -> add(ann, "milk"));
+        commit.awaitArrival();
+
+        Thread.currentThread().interrupt(); // ends the wait for the commit at once
+        assertThrows(IllegalStateException.class, () -> cart(one.space("bob")));
+        assertTrue(Thread.interrupted());
+
+        CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
+        commit.resume();
+        done(CompletableFuture.allOf(milk, tea));
+        assertEquals(Set.of("milk", "tea"), cart(processes.start().space("ann")));
+    }
+
+    @Test
+    public void spaceInTheMiddleOfAWrite_isNotUnloaded() {
+        Running one = processes.start(builder -> builder.unloadAfter(Duration.ofMillis(1)));
+        Space ann = one.space("ann");
+
+        stored(
+                ann,
+                () -> ann.update(tx -> {
+                    done(CompletableFuture.runAsync(() -> cart(one.space("bob"))));
+                    until(() -> one.spaces().stats().loaded() <= 1); // the cache has passed by
+                    assertEquals(1, one.spaces().stats().loaded());
+                    tx.<String>set("cart").add("milk");
+                }));
+
+        until(() -> one.spaces().stats().loaded() == 0);
+        assertEquals(Set.of("milk"), cart(ann));
+    }
+
+    @Test
+    public void snapshot_replacesOnlyWhatItHasRead_andHasNothingUnconfirmed() {
+        Running one = deaf();
+        Space ann = one.space("ann");
+        addStored(ann, "milk");
+        Line.Held read = one.line().holdBefore("read");
+        stored(ann, () -> ann.register("filler").assign(FILLER));
+        read.awaitArrival();
+        Line.Held commit = one.line().holdBefore("append");
+        CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
+        commit.awaitArrival();
+        Line.Held snapshot = one.line().holdBefore("snapshot");
+        read.resume();
+        snapshot.awaitArrival();
+        Running other = deaf();
+        Line.Held otherSnapshot = other.line().holdBefore("snapshot");
+        addStored(other.space("ann"), "rice");
+
+        snapshot.resume();
+        until(() -> one.spaces().stats().snapshots() == 1);
+
+        assertEquals(1, processes.store.read("ann", 0).entries().size());
+        assertEquals(Set.of("milk", "rice"), cart(deaf().space("ann")));
+        otherSnapshot.resume();
+        commit.resume();
+        done(tea);
+    }
+
+    @Test
+    public void commitInDoubt_isRepeated_andCountsOnce() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        Space other = processes.start().space("ann");
+        Runnable order = () -> ann.update(tx -> {
+            tx.counter("orders").increment();
+            tx.text("note").append("x");
+            tx.<String>causalLog("log").append("ordered");
+        });
+        Line.Held answer = one.line().holdAfter("append");
+        CompletableFuture<Void> first = ann.confirm(order);
+        answer.awaitArrival();
+        stored(other, () -> other.text("note").append("y"));
+        ann.refresh();
+        CompletableFuture<Void> second = ann.confirm(order);
+
+        answer.fail();
+        done(CompletableFuture.allOf(first, second));
+
+        assertEquals(3, processes.store.read("ann", 0).entries().size());
+        for (Space each : List.of(ann, other, processes.start().space("ann"))) {
+            each.refresh();
+            assertEquals(2, each.counter("orders").value());
+            assertEquals("xyx", each.text("note").toString());
+            assertEquals(2, each.causalLog("log").size());
+        }
+    }
+
+    @Test
+    public void outage_loadedSpacesGoOnInBoundedMemory_othersThrow_andAllIsStoredAfterwards() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        addStored(ann, "milk");
+        one.line().cut();
+
+        CompletableFuture<Void> all = ann.confirm(() -> {
+            ann.set("cart").remove("milk");
+            for (int count = 0; count < 30_000; count++) {
+                ann.counter("n").increment();
+            }
+            add(ann, "tea");
+        });
+
+        until(() -> !one.spaces().stats().isStoring());
+        assertThrows(StoreException.class, () -> cart(one.space("bob")));
+        assertFalse(all.isDone());
+        assertEquals(1, one.spaces().stats().unconfirmed());
+        assertTrue(one.spaces().stats().memory() < 4 << 20, one.spaces().stats().toString());
+        one.line().mend();
+        done(all);
+        Space again = processes.start().space("ann");
+        assertEquals(30_000, again.counter("n").value());
+        assertEquals(Set.of("tea"), cart(again));
+        assertTrue(one.spaces().stats().isStoring());
+    }
+
+    @Test
+    public void closeInAnOutage_throws_andHandsTheChangesBack() {
+        Running one = processes.start(builder -> builder.patience(Duration.ofMillis(1)));
+        Space ann = one.space("ann");
+        assertEquals(Set.of(), cart(ann));
+        one.line().cut();
+        CompletableFuture<Void> milk = ann.confirm(() -> add(ann, "milk"));
+
+        assertThrows(StoreException.class, one.spaces()::close);
+
+        assertEquals(Reason.CLOSED, reasonOf(milk));
+        until(() -> one.losses().size() == 1);
+        assertEquals(Set.of("milk"), one.losses().get(0).copy().set("cart").snapshot());
+    }
+
+    @Test
+    public void refusedEntry_isPassedByNoSnapshot_andByNoIdentity() {
+        Running first = processes.start();
+        stored(first.space("ann"), () -> first.space("ann").register("note").assign("y".repeat(3_000)));
+        first.spaces().close();
+        Codec strict = Codec.standard().with(Limits.defaults().withMaxValueBytes(2_000));
+        Running second = processes.start(builder -> builder.codec(strict));
+        Space ann = second.space("ann");
+
+        for (int count = 0; count < 12; count++) {
+            addStored(ann, count + "z".repeat(1_900));
+        }
+        until(() -> second.spaces().stats().failures() > 0);
+
+        assertEquals(1, second.spaces().stats().behind());
+        assertNull(processes.store.read("ann", 0).snapshot());
+        Space whole = processes.start().space("ann");
+        assertTrue(whole.names("note", "", 1).contains("note"));
+        assertEquals(12, cart(whole).size());
+    }
+
+    @Test
+    public void entryOfAnUnknownFormat_failsTheLoad() throws FencedException {
+        Store.Change change = new Store.Change("newer", new byte[] {99, 1, 1});
+        processes.store.lease(LONG).append(List.of(new Store.Append("ann", 0, List.of(change))));
+        Running one = processes.start();
+
+        assertThrows(CorruptDataException.class, () -> cart(one.space("ann")));
+
+        assertEquals(0, one.spaces().stats().memory());
+        assertThrows(CorruptDataException.class, () -> one.space("ann").exportTo(directory.resolve("ann")));
+        assertFalse(Files.exists(directory.resolve("ann")));
+    }
+
+    @Test
+    public void thousandKills_withThreeProcessesRunning_leaveThreeIdentities() {
+        int kills = Scale.of(1_000);
+        Running[] running = {deaf(), deaf(), deaf()};
+        for (int kill = 0; kill < kills; kill++) {
+            Running victim = running[kill % 3];
+            Space shop = victim.space("shop");
+            stored(shop, () -> shop.counter("n").increment());
+            victim.line().cut();
+            victim.line().loseLease();
+            victim.spaces().close(); // only ends its threads, since nothing reaches the store
+            running[kill % 3] = deaf();
+        }
+
+        Space shop = running[0].space("shop");
+        assertEquals(kills, shop.counter("n").value());
+        assertEquals(3, processes.store.identities().size());
+        assertEquals(3, writers(shop));
+    }
+}
