@@ -60,6 +60,7 @@ import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica: named objects that can be changed locally at any time, and that converge with those of all other replicas when messages get
@@ -96,26 +97,22 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final ReplicaState state;
     private final Waiters waiters;
     private final Listeners listeners;
-    private final Replies replies;
-    private final Introductions introductions;
     private final Updates updates;
     private final Upkeep upkeep;
     private final Expiry expiry;
     private final ClockCorrection clock;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
-    private final Reconciliation reconciliation;
-    private final Synchronizer synchronizer;
-    private final Incoming.Decoder decoder;
-    private final Reception reception;
-    private final RefusedHere refusedHere;
-    private final RefusedByPeers refusedByPeers;
     private final UnreadableObjects unreadable;
     private final TypeConflicts conflicts;
     private final UnconfirmedEvents unconfirmed;
-    private final Explanations explanations;
     private final Succession succession;
     private final ListenerCalls listenerCalls;
+    private final Assemblies assemblies;
+    private final ObjectLookup lookup;
+
+    /* null until a message is received or made, and after trim; guarded by the lock */
+    private @Nullable Protocol protocol;
 
     /* Wires the packages below this one; docs/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
     Replica(ReplicaBuilder builder) {
@@ -126,22 +123,21 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         ReplicaId id = Recovery.identity(builder.storage, builder.codec, builder.id, builder.identities);
         ReplicaSettings settings = builder.settings();
         state = new ReplicaState(id, settings);
-        Assemblies assemblies = new Assemblies(settings.batchLimits(), settings.secret());
+        assemblies = new Assemblies(settings.batchLimits(), settings.secret());
         journal = new Journal(builder.storage, state, assemblies);
         unconfirmed = new UnconfirmedEvents(state, journal);
         replicaLock = new ReplicaLock(name, journal, builder.callbacks(journal::isForced));
         lock = replicaLock.lock;
         waiters = new Waiters(state.beyond(), replicaLock);
         listeners = newListeners();
-        replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
+
         KnownTypes types = new KnownTypes(builder.rules, BuiltinTypes::find, builder.types);
         unreadable = new UnreadableObjects(name, state, types);
         conflicts = new TypeConflicts(name, state, replicaLock.calls);
 
         /* changes of the application */
-        ObjectLookup lookup =
-                new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
-        updates = new Updates(state, replicaLock, replies, journal, listeners);
+        lookup = new ObjectLookup(settings, state.identity(), state.objects(), state.valueChecks(), unreadable);
+        updates = new Updates(state, replicaLock, () -> protocol().replies.digest(false), journal, listeners);
 
         /* the features on top of them, and their upkeep; that of writes has its own list, so that an update pays for no other */
         clock = new ClockCorrection(name, state, updates, lookup);
@@ -157,40 +153,77 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
-        /* messages of peers */
-        explanations = new Explanations(settings, state.received(), state.history());
-        reconciliation =
-                new Reconciliation(state, replies, updates, types::find, lookup, explanations, replicaLock.calls);
-        introductions = new Introductions(name, state.identity(), state.received(), state.counters(), replies);
-        synchronizer = new Synchronizer(
-                state,
-                replies,
-                introductions,
-                assemblies,
-                unreadable,
-                new ForkGuard(state, unconfirmed, retirement, replies),
-                reconciliation);
-        decoder = new Incoming.Decoder(settings, assemblies, replicaLock);
-        refusedHere = new RefusedHere(state, replies);
-        refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), replicaLock.calls);
-        reception = new Reception(
-                state.visibility(),
-                state.counters(),
-                synchronizer,
-                introductions,
-                replies,
-                journal,
-                listeners,
-                waiters,
-                upkeep,
-                refusedHere,
-                refusedByPeers);
-
         succession = new Succession(retirement.handover());
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
-        restore(builder.storage, assemblies);
+        restore(builder.storage);
         expiry.opened(builder.maxSkew);
+    }
+
+    /* The parts that receive and make messages. They hold no data, only the progress of exchanges, so an idle replica needs none of them. */
+    private final class Protocol {
+        final Replies replies;
+        final Introductions introductions;
+        final Reconciliation reconciliation;
+        final Synchronizer synchronizer;
+        final RefusedHere refusedHere;
+        final RefusedByPeers refusedByPeers;
+        final Reception reception;
+        boolean hasListeners;
+
+        Protocol() {
+            replies = new Replies(state, lock, replicaLock::checkReady, journal::force, unconfirmed::noteAnswer);
+
+            reconciliation = new Reconciliation(
+                    state, replies, updates, unreadable.types()::find, lookup, explanations(), replicaLock.calls);
+            introductions = new Introductions(name, state.identity(), state.received(), state.counters(), replies);
+            synchronizer = new Synchronizer(
+                    state,
+                    replies,
+                    introductions,
+                    assemblies,
+                    unreadable,
+                    new ForkGuard(state, unconfirmed, retirement, replies),
+                    reconciliation);
+
+            refusedHere = new RefusedHere(state, replies);
+            refusedByPeers = new RefusedByPeers(name, state.identity(), state.counters(), replicaLock.calls);
+            reception = new Reception(
+                    state.visibility(),
+                    state.counters(),
+                    synchronizer,
+                    introductions,
+                    replies,
+                    journal,
+                    listeners,
+                    waiters,
+                    upkeep,
+                    refusedHere,
+                    refusedByPeers);
+        }
+    }
+
+    /* callers hold the lock */
+    private Protocol protocol() {
+        if (protocol == null) {
+            protocol = new Protocol();
+        }
+        return protocol;
+    }
+
+    private Protocol listenedTo() {
+        synchronized (lock) {
+            protocol().hasListeners = true;
+            return protocol();
+        }
+    }
+
+    private Incoming.Decoder decoder() {
+        return new Incoming.Decoder(state.settings(), assemblies, replicaLock);
+    }
+
+    private Explanations explanations() {
+        return new Explanations(state.settings(), state.received(), state.history());
     }
 
     private Listeners newListeners() {
@@ -198,8 +231,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return new Listeners(state.objects(), state.beyond(), state.visibility(), backlog, lock, replicaLock.calls);
     }
 
-    private void restore(Storage storage, Assemblies assemblies) {
-        ReplicaId before = new Recovery(state, synchronizer, unreadable, assemblies).restore(storage, journal);
+    private void restore(Storage storage) {
+        ReplicaId before = journal.keepsNothing()
+                ? state.id()
+                : new Recovery(state, protocol().synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);
         conflicts.check();
@@ -338,7 +373,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(
                 () -> {
                     upkeep.beforeDigest();
-                    return introductions.opening();
+                    return protocol().introductions.opening();
                 },
                 true);
     }
@@ -350,41 +385,41 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * @throws CrdtException if the message is refused; nothing is changed
      */
     public Reaction receive(byte[] message) {
-        Incoming opened = decoder.decode(message);
-        return replicaLock.changing(() -> reception.receive(opened), true);
+        Incoming opened = decoder().decode(message);
+        return replicaLock.changing(() -> protocol().reception.receive(opened), true);
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
-        List<Incoming> opened = decoder.decodeAll(messages);
-        return replicaLock.changing(() -> reception.receiveAll(opened), true);
+        List<Incoming> opened = decoder().decodeAll(messages);
+        return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
     }
 
     @Override
     public byte[] capabilities() {
         synchronized (lock) {
-            return introductions.announce();
+            return protocol().introductions.announce();
         }
     }
 
     @Override
     public Optional<byte[]> audit() {
-        return replicaLock.changing(reconciliation::audit, true);
+        return replicaLock.changing(() -> protocol().reconciliation.audit(), true);
     }
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
         List<byte[]> messages = new ArrayList<>();
         return replicaLock.changing(() -> {
-            replies.deltas(prepare(seen)).forEachRemaining(messages::add);
-            messages.addAll(refusedHere.noticesFor(seen));
+            protocol().replies.deltas(prepare(seen)).forEachRemaining(messages::add);
+            messages.addAll(protocol().refusedHere.noticesFor(seen));
             return messages;
         });
     }
 
     @Override
     public Iterator<byte[]> messagesSince(VersionVector seen) {
-        return replicaLock.changing(() -> replies.whole(prepare(seen)));
+        return replicaLock.changing(() -> protocol().replies.whole(prepare(seen)));
     }
 
     /* makes the replica ready to answer, and returns the complete version */
@@ -443,12 +478,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public Subscription onRefusedByPeer(Consumer<? super Refusal> listener) {
-        return refusedByPeers.add(Objects.requireNonNull(listener, "listener"));
+        return listenedTo().refusedByPeers.add(Objects.requireNonNull(listener, "listener"));
     }
 
     @Override
     public Subscription onDivergence(Consumer<? super Divergence> listener) {
-        return reconciliation.onDivergence(Objects.requireNonNull(listener, "listener"));
+        return listenedTo().reconciliation.onDivergence(Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -605,7 +640,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Optional<CatchUp> catchUp() {
         synchronized (lock) {
-            return synchronizer.catchUp();
+            return protocol == null ? Optional.empty() : protocol.synchronizer.catchUp();
         }
     }
 
@@ -619,7 +654,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public Optional<Explanation> explain(String name) {
         ObjectNames.check(name);
         return replicaLock.reading(
-                () -> state.objects().find(name).filter(ObjectEntry::isUsed).map(explanations::of));
+                () -> state.objects().find(name).filter(ObjectEntry::isUsed).map(explanations()::of));
+    }
+
+    /**
+     * Frees the memory that only an exchange of messages needs, unless one is in progress. For a host that feeds many replicas from a log;
+     * a replica with peers would forget what it has learned about them.
+     */
+    @InternalApi
+    public void trim() {
+        synchronized (lock) {
+            if (protocol != null && !protocol.hasListeners && protocol.synchronizer.isIdle()) {
+                protocol = null;
+            }
+        }
     }
 
     /** Closes the storage. Handles can still be read. Closing twice has no effect. */
@@ -634,7 +682,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     ReplicaLog log() {
         Uploads uploads = new Uploads(state, unreadable.types(), updates, clock::correct);
         return new ReplicaLog(
-                state, replicaLock, unreadable, bytes -> reception.receive(decoder.decode(bytes)), uploads);
+                state,
+                replicaLock,
+                unreadable,
+                bytes -> protocol().reception.receive(decoder().decode(bytes)),
+                uploads);
     }
 
     /** Returns the state, for tests. */

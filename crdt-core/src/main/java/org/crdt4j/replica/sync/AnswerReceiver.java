@@ -79,6 +79,10 @@ final class AnswerReceiver {
         return Reactions.waiting(Reactions.replying(List.of(replies.pullRows())), true);
     }
 
+    boolean isIdle() {
+        return answers.isEmpty();
+    }
+
     /** Replays stored rows. */
     void restore(Message.Rows rows) {
         VersionVector header = claims.seenBy(rows.header());

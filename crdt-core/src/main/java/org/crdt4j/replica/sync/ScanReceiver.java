@@ -67,6 +67,10 @@ final class ScanReceiver {
         return joined.size() < message.rows().size() ? Reactions.WAITING : Reactions.NOTHING;
     }
 
+    boolean isIdle() {
+        return scans.isEmpty();
+    }
+
     /** Replays a stored range. */
     void restore(Message.RangeRows rows) {
         rows.rowsAbove(state.version()).forEach(row -> joins.restore(row, rows.seen()));

@@ -14,6 +14,10 @@ public final class Scans {
 
     private final Map<Message.AnswerId, ScanProgress> inProgress = new BoundedMap<>(Synchronizer.MAX_IN_PROGRESS);
 
+    boolean isEmpty() {
+        return inProgress.isEmpty();
+    }
+
     /** Whether any scan has completed the range of an object. */
     boolean isDone(String name) {
         return inProgress.values().stream().anyMatch(scan -> scan.covers(name));

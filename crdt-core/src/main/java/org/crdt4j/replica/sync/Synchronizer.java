@@ -152,6 +152,11 @@ public final class Synchronizer {
         state.visibility().publish();
     }
 
+    /** Whether no answer or scan is incomplete. */
+    public boolean isIdle() {
+        return answers.isIdle() && scans.isIdle();
+    }
+
     /** Returns the progress of the largest answer in transit. */
     public Optional<CatchUp> catchUp() {
         return arrivals.largest(state.version());

@@ -21,6 +21,7 @@ import org.crdt4j.replica.large.LargeUpdates;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.Sinks;
 import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.PushedEvent;
 import org.crdt4j.replica.message.UnwrittenEvent;
 import org.crdt4j.replica.store.DotlessEntry;
@@ -28,7 +29,6 @@ import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.sync.Replies;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the application's changes into events. Guarded by the replica's lock; sinks are called without it. */
@@ -43,22 +43,27 @@ public final class Updates {
 
     private final ReplicaState state;
     private final ReplicaLock replicaLock;
-    private final Replies replies;
+
     private final Journal journal;
     private final Listeners listeners;
     private final Sinks<LocalEvent> sinks;
     private final LargeUpdates large;
     private final Supplier<byte[]> digest;
 
-    public Updates(ReplicaState state, ReplicaLock replicaLock, Replies replies, Journal journal, Listeners listeners) {
+    /** Creates an instance; the supplier makes the digest that sinks get for an event that is not pushed. */
+    public Updates(
+            ReplicaState state,
+            ReplicaLock replicaLock,
+            Supplier<byte[]> digest,
+            Journal journal,
+            Listeners listeners) {
         this.state = state;
         this.replicaLock = replicaLock;
-        this.replies = replies;
+        this.digest = digest;
         this.journal = journal;
         this.listeners = listeners;
         sinks = new Sinks<>(replicaLock.calls);
         large = new LargeUpdates(state.settings(), state.identity(), state.received());
-        digest = () -> replies.digest(false);
     }
 
     /** Runs mutators and captures their exception, since their earlier changes stay. */
@@ -296,7 +301,7 @@ public final class Updates {
         Announcement(Message.AnyPush event) {
             this.event = event;
             if (!(event instanceof Message.Push push && isShort(push.row()))) {
-                message = replies.encode(event);
+                message = state.codec().encode(MessageFormat.INSTANCE, event);
             }
         }
 
@@ -304,7 +309,7 @@ public final class Updates {
         public byte[] get() {
             byte[] encoded = message;
             if (encoded == null) {
-                encoded = replies.encode(event);
+                encoded = state.codec().encode(MessageFormat.INSTANCE, event);
                 message = encoded;
             }
             return encoded;
