@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * concurrent decrements all count, and together they never exceed the increments. Concurrent increments and transfers all count too.
  *
  * <p>Request rights from the {@linkplain #richest() richest} peer before your own run out. Transferred rights can be used once the transfer
- * has arrived. The rights of a replica that has left permanently are lost, so the value can no longer fall below their number. A replica
+ * has arrived. The rights of a replica that has left permanently can be {@linkplain #reclaim reclaimed}. A replica
  * that has lost its state must not continue under its old identity.
  *
  * <p>Deltas may arrive in any order, late and repeatedly; a lost delta is superseded by any later one of the same kind. If a decrement
@@ -87,7 +87,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
 
     /** Returns the number that this replica can decrement or transfer now. */
     public BigInteger ownRights() {
-        return state().balanceOf(replica).max(BigInteger.ZERO);
+        return Reclaims.usable(state(), replica);
     }
 
     /**
@@ -96,9 +96,17 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
      * @return the rights of each replica that has any, or had any
      */
     public Map<ReplicaId, BigInteger> rights() {
-        Map<ReplicaId, BigInteger> rights = state().balances();
-        rights.replaceAll((owner, balance) -> balance.max(BigInteger.ZERO));
-        return Collections.unmodifiableMap(rights);
+        return Collections.unmodifiableMap(Reclaims.usable(state()));
+    }
+
+    /**
+     * Returns how many rights replicas have used that a {@linkplain #reclaim reclaim} gave to another one. The counter may be oversold by
+     * their sum, although its value never shows less than 0. A transfer to such a replica, or an increment by it, settles its overdraft.
+     *
+     * @return the overdraft of each replica that has one; usually empty
+     */
+    public Map<ReplicaId, BigInteger> overdrafts() {
+        return state().disputed().isEmpty() ? Map.of() : Collections.unmodifiableMap(Reclaims.overdrafts(state()));
     }
 
     /**
@@ -186,6 +194,25 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
         return commit(Rights.given(replica, to, Math.addExact(state().givenBy(replica, to), amount)));
     }
 
+    /**
+     * Gives an heir the rights of a replica that is gone, as far as they are known here. The value stays the same.
+     *
+     * <p>Concurrent reclaims count once. If they name different heirs, the smallest identity keeps the rights. If another heir or the gone
+     * replica has used them too, that is an {@linkplain #overdrafts overdraft}.
+     *
+     * @return the delta, empty if that replica has no rights
+     * @throws IllegalArgumentException if the gone replica is this one or the heir
+     * @throws ArithmeticException if the total that is reclaimed from it would not fit into a {@code long}; nothing is reclaimed
+     */
+    public Rights reclaim(ReplicaId gone, ReplicaId heir) {
+        if (gone.equals(replica) || Objects.requireNonNull(heir, "heir").equals(gone)) {
+            throw new IllegalArgumentException(
+                    "rights are reclaimed from a replica that is gone, and " + gone + " is this one or the heir");
+        }
+        long amount = Reclaims.usable(state(), gone).longValueExact();
+        return amount == 0 ? Rights.none() : commit(Reclaims.take(state(), gone, heir, amount));
+    }
+
     private static void checkAmount(long amount) {
         if (amount < 0) {
             throw new IllegalArgumentException("the amount must not be negative: " + amount);
@@ -213,7 +240,7 @@ public final class BoundedCounter extends LatticeCrdt<Rights, ValueChange<BigInt
     @Override
     public void checkInvariants() {
         BigInteger own = state().balanceOf(replica);
-        if (own.signum() < 0) {
+        if (own.signum() < 0 && Reclaims.takenFrom(state(), replica) == 0) {
             throw new IllegalStateException(replica + " has used " + own.negate() + " more rights than it ever had");
         }
     }

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.annotation.InternalApi;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rights implements Delta<Rights> {
 
     /* given = R[from][to]: the total that `from` has transferred to `to`; if both are the same, the total that it has created by
-     * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from]. No number is 0. */
+     * increments. used = U[i]: the total decrements of i. Only `from` raises R[from][..] and U[from], except in Reclaims. No number is 0. */
 
     private static final Rights NONE = new Rights(SortedTree.empty(), SortedTree.empty(), null);
 
@@ -45,14 +47,15 @@ public final class Rights implements Delta<Rights> {
         }
     }
 
-    /** What follows from the numbers of one state: the increments minus the decrements, and the rights of each replica. */
+    /** What follows from the numbers of one state: the increments minus the decrements, the rights of each replica, and the disputed reclaims. */
     private record Sums(
             SortedTree<Grant, Long> given,
             SortedTree<ReplicaId, Long> used,
             BigInteger balance,
-            SortedTree<ReplicaId, BigInteger> balances) {
+            SortedTree<ReplicaId, BigInteger> balances,
+ Set<ReplicaId> disputed) {
 
-        static final Sums ZERO = new Sums(SortedTree.empty(), SortedTree.empty(), BigInteger.ZERO, SortedTree.empty());
+        static final Sums ZERO = new Sums(SortedTree.empty(), SortedTree.empty(), BigInteger.ZERO, SortedTree.empty(), Set.of());
 
         Sums advancedTo(Rights later) {
             Map<ReplicaId, BigInteger> gains = new HashMap<>();
@@ -73,7 +76,27 @@ public final class Rights implements Delta<Rights> {
                 total = total.add(gain.getValue());
                 each = each.with(gain.getKey(), of(gain.getKey()).add(gain.getValue()));
             }
-            return new Sums(later.given, later.used, total, each);
+            Sums next = new Sums(later.given, later.used, total, each, disputed);
+            for (ReplicaId replica : gains.keySet()) {
+                if (!disputed.isEmpty() || next.of(replica).signum() < 0) {
+                    next = next.checking(replica).checking(Reclaims.ownerOf(replica));
+                }
+            }
+            return next;
+        }
+
+        private Sums checking(ReplicaId gone) {
+            ReplicaId estate = Reclaims.estateOf(gone);
+            boolean isDisputed = given.get(new Grant(gone, estate)) != null
+                    && (of(gone).signum() < 0 || of(estate).signum() < 0);
+            if (isDisputed == disputed.contains(gone)) {
+                return this;
+            }
+            Set<ReplicaId> changed = new HashSet<>(disputed);
+            if (!changed.remove(gone)) {
+                changed.add(gone);
+            }
+            return new Sums(given, used, balance, balances, Set.copyOf(changed));
         }
 
         private static BigInteger growth(@Nullable Long before, @Nullable Long after) {
@@ -176,6 +199,23 @@ public final class Rights implements Delta<Rights> {
         return sums().of(replica);
     }
 
+    /** Returns the replicas whose rights were reclaimed twice, or were reclaimed and used. */
+    Set<ReplicaId> disputed() {
+        return sums().disputed;
+    }
+
+    /** Returns the replicas to which one has given rights, in their order. */
+    List<ReplicaId> receiversOf(ReplicaId giver) {
+        List<ReplicaId> receivers = new ArrayList<>();
+        for (Map.Entry<Grant, Long> grant : given.from(new Grant(giver, ReplicaId.of(0)))) {
+            if (!grant.getKey().from().equals(giver)) {
+                break;
+            }
+            receivers.add(grant.getKey().to());
+        }
+        return receivers;
+    }
+
     /** Returns the {@linkplain #balanceOf balance} of each replica that has or had rights. */
     Map<ReplicaId, BigInteger> balances() {
         Map<ReplicaId, BigInteger> balances = new TreeMap<>();
@@ -194,7 +234,8 @@ public final class Rights implements Delta<Rights> {
     public Rights renamed(Rights before, ReplicaId old, ReplicaId next) {
         Map<Grant, Long> grants = new HashMap<>();
         given.forEach((grant, amount) -> {
-            long kept = grant.from().equals(old) ? before.givenBy(old, grant.to()) : amount;
+            boolean isOwn = grant.from().equals(old) && !grant.to().equals(Reclaims.estateOf(old));
+            long kept = isOwn ? before.givenBy(old, grant.to()) : amount;
             grants.put(grant, kept);
             grants.merge(new Grant(next, grant.isMade() ? next : grant.to()), amount - kept, Long::sum);
         });

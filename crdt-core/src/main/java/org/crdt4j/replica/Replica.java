@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.repair.ClockCorrection;
 import org.crdt4j.replica.repair.Reconciliation;
+import org.crdt4j.replica.rights.Reclaiming;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
@@ -100,6 +102,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Updates updates;
     private final Upkeep upkeep;
     private final Expiry expiry;
+    private final Reclaiming reclaiming;
     private final ClockCorrection clock;
     final LiveObjects objects;
     private final RetirementCoordinator retirement;
@@ -146,9 +149,10 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
+        reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         expiry = new Expiry(state, updates, journal, time, builder.timesToLive);
         upkeep =
-                Upkeep.inOrder(clock, expiry, retention, retirement, retirement.handover(), rights, conflicts, journal);
+                Upkeep.inOrder(clock, expiry, reclaiming, retention, retirement, retirement.handover(), rights, conflicts, journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
@@ -578,6 +582,28 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         replicaLock.changing(() -> {
             retirement.retire(gone);
             return objects.finishUpdate();
+        });
+    }
+
+    /**
+     * Gives this replica the rights that a replica which is gone has in all bounded counters, with those of its earlier incarnations. It may
+     * also be an identity that this replica had before a power loss or a restore. Call it once this replica has caught up with its peers.
+     * Visits all objects.
+     *
+     * <p>Concurrent calls at several replicas count once: when they have heard of each other, one of them keeps the rights. If another one has
+     * used them by then, or the gone replica turns out to have, every replica logs a warning and shows it in {@link
+     * ReplicatedBoundedCounter#overdrafts}.
+     *
+     * @param gone the replica, a key of {@link ReplicatedBoundedCounter#rights}
+     * @return the number of rights for each counter in which it had any
+     * @throws IllegalArgumentException if it is this replica
+     */
+    public Map<String, BigInteger> reclaimRights(ReplicaId gone) {
+        Objects.requireNonNull(gone, "gone");
+        return replicaLock.changing(() -> {
+            Map<String, BigInteger> taken = reclaiming.reclaim(gone);
+            objects.finishUpdate();
+            return taken;
         });
     }
 

@@ -102,6 +102,33 @@ public final class ReplicatedBoundedCounter extends CounterHandle {
         object.update(counter -> counter.transfer(amount, to));
     }
 
+    /**
+     * Gives an heir the rights of a replica that is gone. {@link Replica#reclaimRights} does this for all counters, and has the rules.
+     * Concurrent calls that name the same heir can never be spent twice, even while the callers are cut off from each other.
+     *
+     * @param gone the replica, a key of {@link #rights}
+     * @param heir the {@link Replica#id} of the replica that gets the rights; this one or another, from 0.3.0 on
+     * @return the number of rights, 0 if that replica has none
+     * @throws IllegalArgumentException if the gone replica is this one or the heir
+     */
+    public BigInteger reclaimRights(ReplicaId gone, ReplicaId heir) {
+        return object.change(counter -> {
+            BigInteger rights = counter.rights().getOrDefault(gone, BigInteger.ZERO);
+            counter.reclaim(gone, heir);
+            return rights;
+        });
+    }
+
+    /**
+     * Returns how many rights replicas have used that a reclaim gave to another one. The counter may be oversold by their sum, although its
+     * value never shows less than 0. A {@link #transfer} to such a replica settles its overdraft.
+     *
+     * @return an immutable copy: the overdraft of each replica that has one; usually empty
+     */
+    public Map<ReplicaId, BigInteger> overdrafts() {
+        return object.ask(BoundedCounter::overdrafts);
+    }
+
     /** Returns the rights that this replica can use or transfer now. */
     public BigInteger ownRights() {
         return object.ask(BoundedCounter::ownRights);

@@ -6,12 +6,14 @@
  * <p>{@code RightsRequests.round} asks the richest replicas and waits, for {@code ReplicatedBoundedCounter.requestRights}. As upkeep
  * after each message, the same class answers the requests of others and wakes the waiting threads.
  *
+ * <p>{@code Reclaiming} takes the rights of a replica that is gone, for {@code Replica.reclaimRights}, and logs overdrafts.
+ *
  * <p>Invariants:
  *
  * <ul>
  *   <li>A request is an element of an {@code InternalSet}, so it needs no message of its own and passes through replicas that do not
  *       know requests.
- *   <li>Only the owner of rights gives them away, by an ordinary transfer. A lost or repeated request never takes a counter below 0.
+ *   <li>On request, only the owner of rights gives them away, by an ordinary transfer. A lost or repeated request never takes a counter below 0.
  *   <li>A request names the one replica that is to answer it.
  *   <li>A request that has expired or whose author is retired is ignored, since the rights would be lost.
  * </ul>

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.rights;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.store.LocalIdentity;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectStore;
+import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.write.Updates;
+
+/** Reclaims the rights of a replica in all bounded counters, and logs overdrafts. Guarded by the replica's lock. */
+public final class Reclaiming implements Upkeep {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    private final LocalIdentity identity;
+    private final ObjectStore objects;
+    private final Updates updates;
+
+    /* the counters with an overdraft that have changed since the last message */
+    private final Set<ObjectEntry<?, ?, ?>> changed = new HashSet<>();
+
+    /* the sum that was last logged for each counter */
+    private final Map<String, BigInteger> logged = new HashMap<>();
+
+    public Reclaiming(LocalIdentity identity, ObjectStore objects, Updates updates) {
+        this.identity = identity;
+        this.objects = objects;
+        this.updates = updates;
+        objects.onChange(entry -> {
+            if (entry.crdt() instanceof BoundedCounter
+                    && (logged.containsKey(entry.name()) || !overdrafts(entry).isEmpty())) {
+                changed.add(entry);
+            }
+        });
+    }
+
+    /** Gives this replica the rights of another one and of its earlier incarnations; returns the number for each counter. Visits all objects. */
+    public Map<String, BigInteger> reclaim(ReplicaId gone) {
+        if (isUpTo(identity.id(), gone)) {
+            throw new IllegalArgumentException("a replica cannot reclaim its own rights: name one that is gone, not " + gone);
+        }
+        Map<String, BigInteger> taken = new TreeMap<>();
+        List<ObjectEntry<?, ?, ?>> counters = objects.startingWith("")
+                .filter(entry -> entry.crdt() instanceof BoundedCounter)
+                .toList();
+        for (ObjectEntry<?, ?, ?> entry : counters) {
+            updates.update(entry.as(BoundedCounter.type()), counter -> counter.rights().forEach((owner, rights) -> {
+                if (isUpTo(owner, gone) && rights.signum() > 0) {
+                    counter.reclaim(owner, identity.id());
+                    taken.merge(entry.name(), rights, BigInteger::add);
+                }
+            }));
+        }
+        return Collections.unmodifiableMap(taken);
+    }
+
+    private static boolean isUpTo(ReplicaId replica, ReplicaId last) {
+        return replica.id() == last.id() && replica.incarnation() <= last.incarnation();
+    }
+
+    @Override
+    public void afterMessage() {
+        if (!changed.isEmpty()) {
+            changed.forEach(this::log);
+            changed.clear();
+        }
+    }
+
+    private void log(ObjectEntry<?, ?, ?> entry) {
+        Map<ReplicaId, BigInteger> overdrafts = overdrafts(entry);
+        BigInteger sum = overdrafts.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        BigInteger before = sum.signum() == 0 ? logged.remove(entry.name()) : logged.put(entry.name(), sum);
+        if (sum.compareTo(before == null ? BigInteger.ZERO : before) > 0) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the bounded counter ''{0}'' is overdrawn: replicas have used rights that a reclaim gave to another"
+                            + " one: {1}. It may be oversold by that much",
+                    PrintableText.escape(entry.name()),
+                    overdrafts);
+        }
+    }
+
+    private static Map<ReplicaId, BigInteger> overdrafts(ObjectEntry<?, ?, ?> entry) {
+        return entry.as(BoundedCounter.type()).hold(BoundedCounter::overdrafts);
+    }
+}
