@@ -6,11 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.annotation.InternalApi;
@@ -53,9 +51,10 @@ public final class Rights implements Delta<Rights> {
             SortedTree<ReplicaId, Long> used,
             BigInteger balance,
             SortedTree<ReplicaId, BigInteger> balances,
- Set<ReplicaId> disputed) {
+            Set<ReplicaId> disputed) {
 
-        static final Sums ZERO = new Sums(SortedTree.empty(), SortedTree.empty(), BigInteger.ZERO, SortedTree.empty(), Set.of());
+        static final Sums ZERO =
+                new Sums(SortedTree.empty(), SortedTree.empty(), BigInteger.ZERO, SortedTree.empty(), Set.of());
 
         Sums advancedTo(Rights later) {
             Map<ReplicaId, BigInteger> gains = new HashMap<>();

@@ -151,8 +151,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         expiry = new Expiry(state, updates, journal, time, builder.timesToLive);
-        upkeep =
-                Upkeep.inOrder(clock, expiry, reclaiming, retention, retirement, retirement.handover(), rights, conflicts, journal);
+        upkeep = Upkeep.inOrder(
+                clock, expiry, reclaiming, retention, retirement, retirement.handover(), rights, conflicts, journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);

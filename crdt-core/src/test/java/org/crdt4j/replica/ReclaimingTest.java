@@ -124,7 +124,8 @@ final class ReclaimingTest {
             stock(before).increment(5);
         }
         ReplicaId second = first.nextIncarnation();
-        ReplicaBuilder after = Replica.builder("shop").id(second.nextIncarnation()).storage(storage);
+        ReplicaBuilder after =
+                Replica.builder("shop").id(second.nextIncarnation()).storage(storage);
         try (Replica shop = after.open()) {
             assertEquals(Map.of("stock", big(5)), shop.reclaimRights(second));
         }
@@ -146,8 +147,9 @@ final class ReclaimingTest {
     void rightsBeyondTheValue_areAlwaysReported() {
         for (int seed = 0; seed < Scale.of(100); seed++) {
             Random random = new Random(seed);
-            List<Replica> all =
-                    LongStream.rangeClosed(1, 4).mapToObj(ReclaimingTest::replica).toList();
+            List<Replica> all = LongStream.rangeClosed(1, 4)
+                    .mapToObj(ReclaimingTest::replica)
+                    .toList();
             long balance = 0;
             for (int step = 0; step < 40; step++) {
                 Replica one = all.get(random.nextInt(4));

@@ -50,19 +50,22 @@ public final class Reclaiming implements Upkeep {
     /** Gives this replica the rights of another one and of its earlier incarnations; returns the number for each counter. Visits all objects. */
     public Map<String, BigInteger> reclaim(ReplicaId gone) {
         if (isUpTo(identity.id(), gone)) {
-            throw new IllegalArgumentException("a replica cannot reclaim its own rights: name one that is gone, not " + gone);
+            throw new IllegalArgumentException(
+                    "a replica cannot reclaim its own rights: name one that is gone, not " + gone);
         }
         Map<String, BigInteger> taken = new TreeMap<>();
         List<ObjectEntry<?, ?, ?>> counters = objects.startingWith("")
                 .filter(entry -> entry.crdt() instanceof BoundedCounter)
                 .toList();
         for (ObjectEntry<?, ?, ?> entry : counters) {
-            updates.update(entry.as(BoundedCounter.type()), counter -> counter.rights().forEach((owner, rights) -> {
-                if (isUpTo(owner, gone) && rights.signum() > 0) {
-                    counter.reclaim(owner, identity.id());
-                    taken.merge(entry.name(), rights, BigInteger::add);
-                }
-            }));
+            updates.update(
+                    entry.as(BoundedCounter.type()),
+                    counter -> counter.rights().forEach((owner, rights) -> {
+                        if (isUpTo(owner, gone) && rights.signum() > 0) {
+                            counter.reclaim(owner, identity.id());
+                            taken.merge(entry.name(), rights, BigInteger::add);
+                        }
+                    }));
         }
         return Collections.unmodifiableMap(taken);
     }

@@ -59,6 +59,28 @@ enum Kind {
             return replica.counter(name).bigValue().toString();
         }
     },
+    /** A counter that never falls below 0. */
+    BOUNDED("inc [N] | dec [N]", List.of("inc", "dec")) {
+        @Override
+        boolean update(Replica replica, String name, String verb, List<String> words) throws ShellException {
+            var counter = replica.boundedCounter(name);
+            switch (verb) {
+                case "inc" -> counter.increment(number(words));
+                case "dec" -> counter.decrement(number(words));
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        @Override
+        String show(Replica replica, String name) {
+            var counter = replica.boundedCounter(name);
+            var overdrafts = counter.overdrafts();
+            return counter.bigValue() + (overdrafts.isEmpty() ? "" : ", overdrawn by " + overdrafts);
+        }
+    },
     /** One value; the newest write wins. */
     REGISTER("set TEXT | clear", List.of("set", "clear")) {
         @Override

@@ -35,6 +35,8 @@ final class Shell implements AutoCloseable {
             "unwatch",
             "members",
             "retire",
+            "rights",
+            "reclaim",
             "stats",
             "explain",
             "await",
@@ -107,6 +109,8 @@ final class Shell implements AutoCloseable {
             case "unwatch" -> unwatch(one(command, rest));
             case "members" -> node.members().stream().map(Shell::line).sorted().forEach(out);
             case "retire" -> retire(one(command, rest));
+            case "rights" -> new RightsCommands(replica, node, out).show(one(command, rest));
+            case "reclaim" -> new RightsCommands(replica, node, out).reclaim(one(command, rest));
             case "stats" -> stats();
             case "explain" -> explain(one(command, rest));
             case "await" -> await(rest);
@@ -254,6 +258,9 @@ final class Shell implements AutoCloseable {
         out.accept("  explain NAME          print the metadata behind the value");
         out.accept("  members               list the members and their states");
         out.accept("  retire NAME           remove a permanently departed member from the versions; its data stays");
+        out.accept("  rights NAME           list who has the rights of a bounded counter");
+        out.accept(
+                "  reclaim NAME          take the rights of a departed member or an identity, in all bounded counters");
         out.accept("  stats                 print traffic and refused messages");
         out.accept("  await NAME VALUE      wait until get NAME prints VALUE, for scripts");
         out.accept("  await-peers N         wait until N peers are connected");

@@ -253,6 +253,24 @@ class ShellTest {
     }
 
     @Test
+    void rightsOfAReplicaThatIsGone_canBeReclaimed() throws Exception {
+        Replica gone = Replica.builder("us").open();
+        gone.boundedCounter("seats").increment(3);
+        gone.deltasSince(replica.version()).forEach(replica::receive);
+        shell.execute("retire " + gone.id());
+        shell.execute("rights seats");
+        shell.execute("reclaim " + gone.id());
+        shell.execute("reclaim " + gone.id());
+        assertEquals(List.of(gone.id() + " (no member): 3", "seats: reclaimed 3", gone.id() + " has no rights"), said);
+
+        shell.execute("bounded seats dec 3");
+        gone.boundedCounter("seats").decrement();
+        gone.deltasSince(replica.version()).forEach(replica::receive);
+        assertEquals("0, overdrawn by {" + gone.id() + "=1}", get("seats"));
+        assertEquals("no departed member is called asia; rights NAME lists identities", complaint("reclaim asia"));
+    }
+
+    @Test
     void portInUse_isNamedAsTheCause() {
         String taken = node.address().toString();
         assertEquals(1, run("", "--name", "us", "--listen", taken));

@@ -3,6 +3,7 @@ package org.crdt4j.examples.snippets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,7 +64,7 @@ final class TypesTest {
 
     @Test
     void rights() throws Throwable {
-        assertEquals(List.of("8 left"), Printed.by(TypesTest::showRights));
+        assertEquals(List.of("8 left", "{seats=8}"), Printed.by(TypesTest::showRights));
     }
 
     private static void showRights() throws InterruptedException {
@@ -80,6 +81,24 @@ final class TypesTest {
         }
         System.out.println(seats.value() + " left"); // 8 left
         // end
+        // snippet: reclaim
+        Map<String, BigInteger> taken = madrid.reclaimRights(dublin.id()); // Dublin is gone
+        System.out.println(taken); // {seats=8}
+        // end
+    }
+
+    @Test
+    void timeToLive() {
+        // snippet: time-to-live
+        Replica shop = Replica.builder("shop")
+                .timeToLive("cart/", Duration.ofDays(30))
+                .timeToLive("rate/", Duration.ofMinutes(2))
+                .open();
+        shop.counterMap("cart/ann").increment("tea", 2); // deleted 30 days after its last change
+        shop.expiringMap("online").put("ann", "here", Duration.ofSeconds(30)); // removed unless it is renewed
+        // end
+        shop.expire();
+        assertEquals(Set.of("cart/ann", "online"), shop.names());
     }
 
     @Test

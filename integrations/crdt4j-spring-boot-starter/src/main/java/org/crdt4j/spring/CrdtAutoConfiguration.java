@@ -48,6 +48,7 @@ class CrdtAutoConfiguration {
                 ? properties.name()
                 : environment.getProperty("spring.application.name", "crdt4j");
         ReplicaBuilder builder = Replica.builder(name).codec(codec);
+        properties.timeToLive().forEach(builder::timeToLive);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         CrdtProperties.Storage storage = properties.storage();
         if (storage.directory() != null) {

@@ -16,6 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param name Name of the replica in logs and metrics. Each instance needs its own with TLS. By default spring.application.name.
  * @param values Classes that are stored as values, by number. The numbers start at 100, are the same at all instances, and never change.
+ * @param timeToLive How long the objects with a name prefix stay after their last change, by prefix. Write the prefix in brackets, as in time-to-live[cart/]=30d.
  * @param storage Where the replica keeps its data.
  * @param node How the replica is synchronised with others.
  */
@@ -23,6 +24,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record CrdtProperties(
         @Nullable String name,
         @DefaultValue Map<Integer, Class<?>> values,
+        @DefaultValue Map<String, Duration> timeToLive,
         @DefaultValue Storage storage,
         @DefaultValue Node node) {
 

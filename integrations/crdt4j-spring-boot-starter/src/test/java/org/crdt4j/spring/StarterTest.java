@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
@@ -72,6 +74,20 @@ final class StarterTest {
                 assertTrue(dublin.await(shop.version(), LONG));
                 assertEquals(2, dublin.set("orders").size());
             }
+        }
+    }
+
+    @Test
+    void timeToLive_isSetByPrefix() throws InterruptedException {
+        try (ConfigurableApplicationContext application =
+                Application.start(Nothing.class, "crdt4j.time-to-live[cart/]=1ms")) {
+            Replica replica = application.getBean(Replica.class);
+            CountDownLatch addedAndDeleted = new CountDownLatch(2);
+            replica.onChange("cart/", change -> addedAndDeleted.countDown());
+            replica.set("carton").add("tea");
+            replica.set("cart/ann").add("tea");
+            assertTrue(addedAndDeleted.await(1, TimeUnit.MINUTES));
+            assertEquals(Set.of("carton"), replica.names());
         }
     }
 
