@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -298,5 +299,44 @@ class ReplicaTest {
         assertThrows(CorruptDataException.class, () -> us.receive(cut));
         assertEquals(VersionVector.empty(), us.version());
         assertEquals(Set.of(), us.names());
+    }
+
+    @Test
+    void trim_inTheMiddleOfAnAnswer_orWithListeners_losesNothing() {
+        Replica large = SmallMessages.of(Replica.builder("large")).open();
+        List.of("a", "b", "c").forEach(name -> large.counter(name).increment());
+        large.messagesSince(us.version()).forEachRemaining(message -> {
+            us.receive(message);
+            us.trim();
+        });
+        assertEquals(large.version(), us.version());
+
+        Replica ahead = Replica.builder("ahead")
+                .time(() -> Instant.parse("2999-01-01T00:00:00Z"))
+                .open();
+        List<Refusal> told = new ArrayList<>();
+        ahead.onRefusedByPeer(told::add);
+        ahead.trim();
+        ahead.register("title").assign("soon");
+        Talk.among(ahead, us);
+        assertEquals("title", told.get(0).object());
+    }
+
+    @Test
+    void peerThatMissedMoreThanTheRecentEvents_getsTheObjects() {
+        Replica lean = Replica.builder("lean").recentEventBytes(1_000).open();
+        lean.counter("n").increment();
+        Talk.exchange(lean, us);
+        lean.counter("n").increment();
+        assertInstanceOf(
+                Message.Events.class, Talk.decode(lean.deltasSince(us.version()).get(0)));
+        for (int count = 0; count < 10; count++) {
+            lean.counter("n").increment();
+        }
+        assertEquals(
+                List.of(),
+                lean.state().history().recent().find(lean.state().received().snapshot()));
+        Talk.among(lean, us);
+        assertEquals(12, us.counter("n").value());
     }
 }

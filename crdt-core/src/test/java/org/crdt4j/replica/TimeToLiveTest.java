@@ -42,6 +42,20 @@ final class TimeToLiveTest {
     }
 
     @Test
+    void twoTypesUnderOneName_expireTogether() {
+        eu.set("cart/ann").add("tea");
+        us.counter("cart/ann").increment();
+        pass(Duration.ofDays(1), eu, us);
+        pass(Duration.ofDays(20), eu, us);
+        eu.counter("cart/ann").increment();
+        pass(Duration.ofDays(1), eu, us);
+        pass(Duration.ofDays(20), eu, us);
+        assertEquals(1, eu.typeConflicts().size());
+        pass(MONTH, eu, us);
+        assertEquals(Set.of(), eu.names());
+    }
+
+    @Test
     void objectIsDeleted_aLifetimeAfterItsLastChange() {
         List<String> heard = new ArrayList<>();
         eu.set("cart/ann").add("tea");

@@ -69,6 +69,7 @@ final class Upkeep {
             try {
                 byte[] unused = resident.replica.digest();
                 resident.unconfirmed.catchUp();
+                resident.replica.trim();
             } finally {
                 engine.cache.releaseUnused(resident);
             }

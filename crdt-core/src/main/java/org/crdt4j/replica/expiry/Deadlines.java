@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,15 +14,22 @@ final class Deadlines<K> {
 
     private record Deadline<K>(K key, long at, long number) {}
 
-    private final Comparator<Deadline<K>> order =
-            Comparator.<Deadline<K>>comparingLong(Deadline::at).thenComparingLong(Deadline::number);
-    private final Map<K, Deadline<K>> byKey = new HashMap<>();
-    private final NavigableSet<Deadline<K>> own = new TreeSet<>(order);
-    private final NavigableSet<Deadline<K>> ofOthers = new TreeSet<>(order);
+    private static final Comparator<Deadline<?>> ORDER =
+            Comparator.<Deadline<?>>comparingLong(Deadline::at).thenComparingLong(Deadline::number);
+
+    /* most replicas never have a deadline */
+    private Map<K, Deadline<K>> byKey = Collections.emptyMap();
+    private NavigableSet<Deadline<K>> own = Collections.emptyNavigableSet();
+    private NavigableSet<Deadline<K>> ofOthers = Collections.emptyNavigableSet();
     private long numbers;
 
     /** Sets a deadline. Unless it belongs to a write of this replica, it is due after a grace. */
     void set(K key, long at, boolean isOwn) {
+        if (numbers == 0) {
+            byKey = new HashMap<>();
+            own = new TreeSet<>(ORDER);
+            ofOthers = new TreeSet<>(ORDER);
+        }
         cancel(key);
         Deadline<K> deadline = new Deadline<>(key, at, numbers++);
         byKey.put(key, deadline);

@@ -2,10 +2,12 @@
 package org.crdt4j.replica.expiry;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -17,7 +19,7 @@ final class Leases {
     private final ObjectStore objects;
     private final Updates updates;
     private final Deadlines<String> next = new Deadlines<>();
-    private Set<String> changed = new LinkedHashSet<>();
+    private Set<String> changed = Collections.emptySet();
 
     Leases(ObjectStore objects, Updates updates) {
         this.objects = objects;
@@ -25,6 +27,7 @@ final class Leases {
     }
 
     void changed(String name) {
+        changed = OnDemand.set(changed, LinkedHashSet::new);
         changed.add(name);
     }
 
@@ -38,13 +41,13 @@ final class Leases {
     void run(long now, long grace) {
         if (!changed.isEmpty()) {
             changed.forEach(name -> schedule(name, now));
-            changed = new LinkedHashSet<>();
+            changed = Collections.emptySet();
         }
         List<String> due = new ArrayList<>();
         for (String name = next.poll(now, 0); name != null; name = next.poll(now, 0)) {
             due.add(name);
         }
-        changed.addAll(due);
+        due.forEach(this::changed);
         for (String name : due) {
             find(name).ifPresent(entry -> updates.update(entry.as(ExpiringMap.type()), map -> map.elapse(grace)));
         }
@@ -57,7 +60,7 @@ final class Leases {
     }
 
     private Optional<ObjectEntry<ExpiringMap<Object, Object>, ?, ?>> find(String name) {
-        return objects.find(name)
+        return objects.find(name, ExpiringMap.type().name())
                 .filter(entry -> entry.crdt() instanceof ExpiringMap<?, ?>)
                 .map(entry -> entry.as(ExpiringMap.type()));
     }

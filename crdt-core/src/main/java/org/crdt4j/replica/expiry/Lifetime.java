@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +77,7 @@ final class Lifetime {
                 return !changed.isEmpty();
             }
             if (!changed.containsKey(name)) {
-                objects.find(name).filter(this::isVisible).ifPresent(updates::delete);
+                objects.named(name).stream().filter(this::isVisible).forEach(updates::delete);
                 changed.remove(name);
             }
         }
@@ -92,20 +93,25 @@ final class Lifetime {
         Iterator<Map.Entry<String, Change>> changes = changed.entrySet().iterator();
         for (int left = most; left > 0 && changes.hasNext(); left--) {
             Map.Entry<String, Change> next = changes.next();
-            ObjectEntry<?, ?, ?> entry = objects.get(next.getKey());
-            if (entry == null || entry.hold(live -> live instanceof CausalCrdt<?, ?> causal && causal.isVacant())) {
+            List<ObjectEntry<?, ?, ?>> entries =
+                    objects.named(next.getKey()); // several types under a name expire together
+            if (entries.stream()
+                    .allMatch(entry ->
+                            entry.hold(live -> live instanceof CausalCrdt<?, ?> causal && causal.isVacant()))) {
                 deadlines.cancel(next.getKey());
             } else {
                 Change change = next.getValue();
-                deadlines.set(next.getKey(), Math.min(change.at + nanos, endByAge(entry, now)), change.isOwn);
+                deadlines.set(next.getKey(), Math.min(change.at + nanos, endByAge(entries, now)), change.isOwn);
             }
             changes.remove();
         }
     }
 
     /* An object that comes from a storage or a peer may be older than it looks here. */
-    private long endByAge(ObjectEntry<?, ?, ?> entry, long now) {
-        VersionVector events = entry.clock().vector();
+    private long endByAge(List<ObjectEntry<?, ?, ?>> entries, long now) {
+        VersionVector events = entries.stream()
+                .map(entry -> entry.clock().vector())
+                .reduce(VersionVector.empty(), VersionVector::join);
         OptionalLong made = ages.madeBy(events);
         if (made.isPresent()) {
             long age = TimeUnit.MILLISECONDS.toNanos(Math.max(0, time.millis() - made.getAsLong()));

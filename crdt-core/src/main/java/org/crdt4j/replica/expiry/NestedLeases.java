@@ -2,7 +2,7 @@
 package org.crdt4j.replica.expiry;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LastWriterWins;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.KeyStore;
 import org.crdt4j.map.Leased;
 import org.crdt4j.map.ObservedRemoveMap;
@@ -52,10 +53,10 @@ final class NestedLeases {
     private final Deadlines<Place> deadlines = new Deadlines<>();
 
     /* the stores whose entries have deadlines */
-    private final Map<String, DotMap> known = new HashMap<>();
+    private Map<String, DotMap> known = Collections.emptyMap();
 
     /* the time of the last change of each object whose store is newer than that */
-    private Map<String, Long> changed = new LinkedHashMap<>();
+    private Map<String, Long> changed = Collections.emptyMap();
 
     NestedLeases(ObjectStore objects, LocalIdentity identity, Updates updates) {
         this.objects = objects;
@@ -69,6 +70,7 @@ final class NestedLeases {
     }
 
     void changed(String name, long now) {
+        changed = OnDemand.map(changed, LinkedHashMap::new);
         changed.put(name, now);
     }
 
@@ -94,12 +96,13 @@ final class NestedLeases {
         if (changed.isEmpty()) {
             return;
         }
+        known = OnDemand.map(known);
         changed.forEach((name, at) -> {
             DotMap store = find(name).map(entry -> (DotMap) entry.content()).orElse(DotMap.empty());
             DotMap before = store.isEmpty() ? known.remove(name) : known.put(name, store);
             compare(new Place(name, List.of()), before, store, at, millisPassed);
         });
-        changed = new LinkedHashMap<>();
+        changed = Collections.emptyMap();
     }
 
     private void compare(
@@ -160,6 +163,6 @@ final class NestedLeases {
     }
 
     private Optional<ObjectEntry<?, ?, ?>> find(String name) {
-        return objects.find(name).filter(NestedLeases::areIn);
+        return objects.named(name).stream().filter(NestedLeases::areIn).findFirst();
     }
 }
