@@ -318,7 +318,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         if (time.compareTo(replicaContext().nextTimestamp(HybridTimestamp.ZERO)) >= 0) {
             return false;
         }
-        if (stability.isFinal()) {
+        if (time.compareTo(stability.watermark()) < 0) {
             forgottenUntil = forgottenUntil.max(time);
         }
         return true;

@@ -22,9 +22,11 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
-import org.crdt4j.replica.compaction.Compaction;
+import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.compaction.Compactor;
 import org.crdt4j.replica.compaction.Retention;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
@@ -110,6 +112,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final TypeConflicts conflicts;
     private final UnconfirmedEvents unconfirmed;
     private final Succession succession;
+    private final Automation automation;
     private final ListenerCalls listenerCalls;
     private final Assemblies assemblies;
     private final ObjectLookup lookup;
@@ -149,10 +152,20 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 new RightsRequests(state.identity(), state.objects(), state.received(), replicaLock, updates, time);
         retirement = new RetirementCoordinator(
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
+        automation = newAutomation(builder);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         expiry = new Expiry(state, updates, journal, time, builder.timesToLive);
         upkeep = Upkeep.inOrder(
-                clock, expiry, reclaiming, retention, retirement, retirement.handover(), rights, conflicts, journal);
+                clock,
+                expiry,
+                reclaiming,
+                retention,
+                retirement,
+                retirement.handover(),
+                rights,
+                conflicts,
+                automation,
+                journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
@@ -203,7 +216,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                     waiters,
                     upkeep,
                     refusedHere,
-                    refusedByPeers);
+                    refusedByPeers,
+                    automation);
         }
     }
 
@@ -228,6 +242,16 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Explanations explanations() {
         return new Explanations(state.settings(), state.received(), state.history());
+    }
+
+    private Automation newAutomation(ReplicaBuilder builder) {
+        InstantSource time = builder.time;
+        long patience = builder.patienceMillis;
+        return new Automation(
+                state.received(),
+                builder.compactsAutomatically,
+                () -> new Compactor(
+                        state, updates, time, patience, retirement.handover()::ended, unconfirmed::areUnsent));
     }
 
     private Listeners newListeners() {
@@ -374,10 +398,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      * replica. Also removes what has expired, and drops objects that have been empty for longer than the retention.
      */
     public byte[] digest() {
+        if (automation.ridesOnDigests()) {
+            compaction().advance();
+        }
         return replicaLock.changing(
                 () -> {
                     upkeep.beforeDigest();
-                    return protocol().introductions.opening();
+                    return protocol().introductions.opening(automation.wantsIntroduction());
                 },
                 true);
     }
@@ -390,13 +417,22 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      */
     public Reaction receive(byte[] message) {
         Incoming opened = decoder().decode(message);
+        compactBefore(opened);
         return replicaLock.changing(() -> protocol().reception.receive(opened), true);
     }
 
     @Override
     public List<Reaction> receiveAll(List<byte[]> messages) {
         List<Incoming> opened = decoder().decodeAll(messages);
+        opened.forEach(this::compactBefore);
         return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
+    }
+
+    /* a server may only answer, and never create a digest */
+    private void compactBefore(Incoming incoming) {
+        if (automation.ridesOnDigests() && incoming.isReport()) {
+            compaction().advance();
+        }
     }
 
     @Override
@@ -516,7 +552,38 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Makes all objects smaller by dropping data that no replica needs any more, such as the tombstones of removed map keys.
+     * Drops the traces of removed data that no replica needs any more, and keeps doing so from now on. A node of crdt-net does that by itself.
+     *
+     * <p>With a transport of your own, call it once at each replica: {@link #digest} and {@link #receive} then find out what all replicas have,
+     * and do the work. A replica without peers calls it at intervals. Other threads can change the replica between its portions.
+     *
+     * <p>A replica is waited for once it has made a change that has arrived, or has called this method and compared with a peer.
+     */
+    public void compact() {
+        compaction().now();
+        replicaLock.changing(() -> {
+            upkeep.beforeDigest();
+            return name;
+        });
+    }
+
+    /** {@return the watermarks of compaction, and the replicas that it waits for} */
+    public Compaction compaction() {
+        return new Compaction(automation, replicaLock);
+    }
+
+    /** Compacts all objects at once, for a host that knows what its replicas have. Makes no event. */
+    @InternalApi
+    public void compact(Stability stability) {
+        synchronized (lock) {
+            replicaLock.checkReady();
+            automation.compactor().compact(stability);
+        }
+    }
+
+    /**
+     * Like {@link #compact()}, but once, in one step, with versions that the application has collected. It also drops the removals that a late
+     * write with a time of its own could need; such a write is then refused.
      *
      * @param versions the {@link #version} of <em>every</em> existing replica
      * @return whether it was done; false until this replica has seen all events that those versions cover
@@ -525,7 +592,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         versions.forEach(version -> Objects.requireNonNull(version, "version"));
         synchronized (lock) {
             replicaLock.checkReady();
-            return Compaction.run(state.objects(), state.received(), versions);
+            return automation.compactor().compact(versions);
         }
     }
 
@@ -560,6 +627,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                         return objects.finishUpdate();
                     },
                     true);
+            compaction().advance();
         } catch (IllegalStateException failure) {
             if (replicaLock.isOpen()) {
                 throw failure;
@@ -581,6 +649,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         Objects.requireNonNull(gone, "gone");
         replicaLock.changing(() -> {
             retirement.retire(gone);
+            automation.compactor().absent(gone);
             return objects.finishUpdate();
         });
     }

@@ -48,6 +48,8 @@ public final class ReplicaBuilder {
     Supplier<ReplicaId> identities = ReplicaId::random;
     Duration maxSkew = HybridClock.DEFAULT_MAX_SKEW;
     Duration retention = Duration.ofHours(1);
+    boolean compactsAutomatically = true;
+    long patienceMillis = Duration.ofDays(7).toMillis();
     long clusterSecret;
     SyncRules rules = SyncRules.STANDARD;
     BatchLimits batchLimits = BatchLimits.STANDARD;
@@ -201,6 +203,33 @@ public final class ReplicaBuilder {
             throw new IllegalArgumentException("the bytes of recent events must not be negative: " + bytes);
         }
         batchLimits = batchLimits.withRecentBytes(bytes);
+        return this;
+    }
+
+    /**
+     * Sets whether this replica {@linkplain Replica#compact() compacts} by itself, as it does by default with a node. What one replica drops
+     * is also missing in what it sends, so set it at all replicas.
+     *
+     * @param isOn false to compact only when the application calls {@code compact}
+     */
+    public ReplicaBuilder autoCompaction(boolean isOn) {
+        compactsAutomatically = isOn;
+        return this;
+    }
+
+    /**
+     * Sets how long a silent replica holds up all compaction, seven days by default. After that, it holds up only what could not be dropped
+     * without harm to it; see {@link Compaction#waitsFor}. For a retired replica, that ends at the same time.
+     *
+     * @param patience the time; use the same at all replicas
+     * @throws IllegalArgumentException if it is less than a millisecond
+     */
+    public ReplicaBuilder compactionPatience(Duration patience) {
+        if (patience.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("the patience must be at least a millisecond: " + patience);
+        }
+        patienceMillis =
+                patience.compareTo(Duration.ofMillis(Long.MAX_VALUE)) < 0 ? patience.toMillis() : Long.MAX_VALUE;
         return this;
     }
 

@@ -10,6 +10,7 @@ import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -32,6 +33,7 @@ import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Fingerprint;
+import org.crdt4j.replica.message.Member;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.Profile;
@@ -70,6 +72,16 @@ class MessageFormatTest {
             List.of(new ClassLayout(100, "Item", true, List.of("name", "city"), List.of("name", "town"))));
 
     /** Each kind of message, as ordinary and as extreme as it can be. */
+    private static Message report() {
+        List<Member> members = Stream.of(
+                        new Member(EU, VersionVector.of(US, 1), 5_000, 6_000, Member.Presence.PRESENT, true),
+                        Member.noticed(US, 7_000, false),
+                        new Member(ReplicaId.of(77), FLOOR, Long.MAX_VALUE, 1, Member.Presence.ENDED, false))
+                .sorted(Comparator.comparing(Member::id))
+                .toList();
+        return new Message.Progress(EU, members, true);
+    }
+
     static List<Message> samples() {
         return List.of(
                 new Message.Digest(VERSION, new Fingerprint(Long.MIN_VALUE, Long.MAX_VALUE), true, false),
@@ -89,6 +101,7 @@ class MessageFormatTest {
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE)),
                 new Message.RangeRows(COMPARED, FLOOR, VERSION, List.of(BARE, ROW), LINKS),
                 new Message.SummarisedRows(ANSWER, 3),
+                report(),
                 new Message.Capabilities(US, Long.MAX_VALUE, PROFILE, true, new byte[] {1, 2}),
                 new Message.Capabilities(EU, 0, new Profile(0, Set.of(), List.of()), false, null),
                 new Message.Rows(ANSWER, 0, VERSION, List.of(ROW, BARE)),
@@ -466,6 +479,7 @@ class MessageFormatTest {
         messages.add(Talk.encode(new Message.SummarisedRows(ANSWER, 0)));
         messages.add(Talk.encode(new Message.Capabilities(EU, 1, PROFILE, true, messages.get(0))));
         messages.add(Talk.encode(new Message.Check(Fingerprint.ZERO)));
+        messages.add(Talk.encode(report()));
         messages.add(Talk.encode(new Message.Again(ANSWER, List.of(0, 1))));
         Replica large = Replica.builder("large")
                 .batchLimits(BatchLimits.STANDARD.withParts(1, 1))

@@ -222,7 +222,7 @@ final class ProtocolSimulation {
     }
 
     private void step(int step) {
-        nowMillis += random.nextInt(20);
+        nowMillis += random.nextInt(20) * (plan.compactsByItself() ? 200L : 1); // reports are seconds apart
         if (successions != null && successions.nextInt(8) == 0) {
             succeed(successions);
         }

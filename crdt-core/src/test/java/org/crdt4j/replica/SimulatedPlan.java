@@ -20,6 +20,11 @@ record SimulatedPlan(
         BatchLimits batchLimits,
         SyncRules rules) {
 
+    /** The replicas compact by themselves in the schedules in which the application does not. */
+    boolean compactsByItself() {
+        return !compacts && !reusesIdentity;
+    }
+
     static SimulatedPlan draw(RandomGenerator random, SyncRules rules, boolean reusesIdentity) {
         int sites = 3 + random.nextInt(3);
         int steps = 150 + random.nextInt(250);

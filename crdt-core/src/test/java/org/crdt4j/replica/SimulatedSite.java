@@ -112,6 +112,9 @@ final class SimulatedSite {
                 .rules(rules())
                 .open();
         opened.onPush(pushes);
+        if (plan.compactsByItself()) {
+            opened.compact();
+        }
         identities.add(opened.id());
         return opened;
     }
@@ -247,7 +250,7 @@ final class SimulatedSite {
         }
     }
 
-    private static InMemoryStorage copy(Storage original) {
+    static InMemoryStorage copy(Storage original) {
         InMemoryStorage copy = new InMemoryStorage();
         original.loadSnapshot().ifPresent(copy::replaceBy);
         original.loadRecords().forEach(copy::append);

@@ -10,9 +10,12 @@ import org.crdt4j.replica.upkeep.Upkeep;
 /** Drops the objects that have been empty for longer than the retention. Guarded by the replica's lock. */
 public final class Retention implements Upkeep {
 
+    private static final long MILLIS_BETWEEN_TICKS = 60_000;
+
     private final ReplicaState state;
     private final InstantSource time;
     private final long millis;
+    private long collectedAt;
 
     public Retention(ReplicaState state, InstantSource time, Duration retention) {
         this.state = state;
@@ -20,8 +23,17 @@ public final class Retention implements Upkeep {
         this.millis = retention.toMillis();
     }
 
+    /* a node without peers creates no digests */
+    @Override
+    public void onTick() {
+        if (Math.abs(time.millis() - collectedAt) >= MILLIS_BETWEEN_TICKS) {
+            beforeDigest();
+        }
+    }
+
     @Override
     public void beforeDigest() {
+        collectedAt = time.millis();
         state.counters()
                 .add(Metric.COLLECTED, state.collect(time.millis(), millis).size());
     }

@@ -5,16 +5,20 @@
  * <p>Entry points:
  *
  * <ul>
- *   <li>{@code Compaction} lets each object drop the metadata of the events that all replicas have seen, for {@code Replica.compact}.
- *       Each type implements that in {@code Crdt.compact}.
+ *   <li>{@code Compactor} exchanges reports with peers and starts the passes; {@code Automation} creates it and gives it the messages.
+ *   <li>{@code Census} decides from its {@code Members} who is waited for and what all have. {@code ReportSchedule} paces the reports.
+ *   <li>{@code Passes} lets the objects drop their metadata, in portions. Each type implements that in {@code Crdt.compact}.
+ *   <li>{@code Watermarks} knows the objects whose removals have to wait for late writes.
  *   <li>{@code Retention} drops the objects that have been empty for long, as upkeep before each digest.
  * </ul>
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>Neither changes a value or makes an event, so replicas need not do it at the same time.
- *   <li>Nothing is compacted unless this replica has all events of the given versions.
+ *   <li>Dropping changes no value and makes no event, so replicas need not do it at the same time.
+ *   <li>A report counts only when this replica has all events that its sender had. So whatever a replica made before it had an event has
+ *       arrived when that event is stable.
+ *   <li>Clocks only decide which report is the later one and who is silent. A report is true whatever its time.
  *   <li>The events of a dropped object go into the floor. A peer below the floor gets a scan, so it loses nothing.
  * </ul>
  */

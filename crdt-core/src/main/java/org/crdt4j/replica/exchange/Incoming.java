@@ -87,6 +87,11 @@ public final class Incoming {
         return enclosed;
     }
 
+    /** Whether it is a report for compaction. */
+    public boolean isReport() {
+        return message instanceof Message.Progress;
+    }
+
     Message message() {
         Message decoded = message;
         return decoded == null ? codec.decode(MessageFormat.INSTANCE, bytes) : decoded;

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.compat.RefusalNotice;
+import org.crdt4j.replica.compat.VersionMark;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.message.Message;
@@ -32,6 +33,7 @@ public final class Reception {
     private final Upkeep upkeep;
     private final RefusedHere refusedHere;
     private final RefusedByPeers refusedByPeers;
+    private final PeerReports reports;
 
     public Reception(
             Visibility visibility,
@@ -44,7 +46,8 @@ public final class Reception {
             Waiters waiters,
             Upkeep upkeep,
             RefusedHere refusedHere,
-            RefusedByPeers refusedByPeers) {
+            RefusedByPeers refusedByPeers,
+            PeerReports reports) {
         this.visibility = visibility;
         this.counters = counters;
         this.synchronizer = synchronizer;
@@ -56,6 +59,7 @@ public final class Reception {
         this.upkeep = upkeep;
         this.refusedHere = refusedHere;
         this.refusedByPeers = refusedByPeers;
+        this.reports = reports;
     }
 
     /** Receives one message, and counts it if it is refused. */
@@ -97,7 +101,14 @@ public final class Reception {
     private Reaction open(Incoming incoming) {
         if (incoming.message() instanceof Message.Capabilities capabilities) {
             Incoming enclosed = incoming.enclosed();
-            return introductions.receive(capabilities, () -> enclosed == null ? Reactions.NOTHING : apply(enclosed));
+            return reports.introduced(
+                    capabilities,
+                    introductions.receive(capabilities, () -> enclosed == null ? Reactions.NOTHING : apply(enclosed)));
+        } else if (incoming.message() instanceof Message.Progress report) {
+            return reports.receive(report);
+        } else if (incoming.message() instanceof Message.Pull pull
+                && VersionMark.tagIn(pull.version()).isEmpty()) {
+            reports.askedByOlderPeer();
         }
         return apply(incoming);
     }

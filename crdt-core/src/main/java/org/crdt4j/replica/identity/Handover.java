@@ -156,6 +156,26 @@ public final class Handover implements Upkeep {
         });
     }
 
+    /**
+     * Returns the identities whose last user has ended. The caller must hold the replica's lock.
+     *
+     * @param includesGiven whether to include those that a successor has, or may have, without having made an event
+     */
+    public Set<ReplicaId> ended(boolean includesGiven) {
+        Set<ReplicaId> ended = new HashSet<>();
+        VersionVector clock = handedOver.clock();
+        for (Turn turn : handedOver.elements()) {
+            if ((turn.waits() || includesGiven)
+                    && clock.get(turn.identity) == state.received().max(turn.identity)) {
+                ended.add(turn.identity);
+            }
+            if (turn.last != null && state.received().max(turn.last) == 0) {
+                ended.add(turn.last);
+            }
+        }
+        return ended;
+    }
+
     /** Stops waiting for an identity for a newcomer. */
     public void forget(ReplicaId gone) {
         synchronized (replicaLock.lock) {

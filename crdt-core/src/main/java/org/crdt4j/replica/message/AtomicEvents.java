@@ -18,6 +18,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.OnDemand;
@@ -138,6 +139,48 @@ public final class AtomicEvents {
         Event gone = Objects.requireNonNull(latest.remove(group));
         for (String name : gone.names) {
             byName.computeIfPresent(name, (key, rest) -> rest.remove(gone) && rest.isEmpty() ? null : rest);
+        }
+    }
+
+    /**
+     * Starts to drop the events that every replica has. Those stay that link existing objects which no later one links, so a new replica
+     * still gets all that was changed together in one message, and there are fewer such events than objects.
+     */
+    public Thinning thinning(VersionVector stable, Predicate<String> exists) {
+        return new Thinning(stable, exists);
+    }
+
+    /** Visits the events in portions, the latest first. */
+    public final class Thinning {
+        private final Event[] events = latest.values().toArray(Event[]::new);
+        private final Map<String, String> parents = new HashMap<>();
+        private final VersionVector stable;
+        private final Predicate<String> exists;
+        private int left = events.length;
+
+        private Thinning(VersionVector stable, Predicate<String> exists) {
+            this.stable = stable;
+            this.exists = exists;
+        }
+
+        /** Visits some events; returns how many. */
+        public int advance(int most) {
+            int visits = Math.min(most, left);
+            for (int end = left - visits; left > end; left--) {
+                Event event = events[left - 1];
+                if (stable.covers(event.origin, event.last)) {
+                    Group group = new Group(event);
+                    if (event.equals(latest.get(group))
+                            && !link(event.names.stream().filter(exists).toList(), parents)) {
+                        remove(group);
+                    }
+                }
+            }
+            return visits;
+        }
+
+        public boolean isDone() {
+            return left == 0;
         }
     }
 

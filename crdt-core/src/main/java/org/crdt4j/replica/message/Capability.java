@@ -13,7 +13,10 @@ public enum Capability {
     GAPS(2),
 
     /** Compares registered classes. The parameter is their layouts. */
-    CLASSES(3);
+    CLASSES(3),
+
+    /** Reads {@link Message.Progress}. */
+    PROGRESS(8);
 
     /* never reused */
     final int code;

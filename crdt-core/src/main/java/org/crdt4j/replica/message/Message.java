@@ -6,6 +6,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.internal.Article;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,31 @@ public sealed interface Message {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Capabilities(ReplicaId sender, long lastEvent, Profile profile, boolean asks, byte @Nullable [] enclosed)
             implements Message {}
+
+    /**
+     * Says what the replicas are known to have, for compaction.
+     *
+     * @param sender the sender, which is one of the members
+     * @param members all that the sender knows, ascending by identity
+     * @param asks whether the receiver is to reply with its own
+     */
+    record Progress(ReplicaId sender, List<Member> members, boolean asks) implements Message {
+
+        public Progress {
+            if (members.stream().noneMatch(member -> member.id().equals(sender))) {
+                throw WireInput.corrupt("a report without its sender");
+            }
+        }
+
+        /** Returns the version of the sender. */
+        public VersionVector version() {
+            return members.stream()
+                    .filter(member -> member.id().equals(sender))
+                    .findFirst()
+                    .orElseThrow()
+                    .has();
+        }
+    }
 
     /**
      * Requests what the sender lacks.

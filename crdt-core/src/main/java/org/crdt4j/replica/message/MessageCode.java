@@ -32,7 +32,8 @@ enum MessageCode {
     FLOORS(22),
     ADVANCE_WITH_GAPS(23),
     AGAIN(24),
-    CAPABILITIES(25);
+    CAPABILITIES(25),
+    PROGRESS(26);
 
     /* an array, since each push is looked up */
     private static final MessageCode[] BY_NUMBER = new MessageCode[1 + values()[values().length - 1].number];

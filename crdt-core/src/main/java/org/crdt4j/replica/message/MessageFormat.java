@@ -150,6 +150,8 @@ public final class MessageFormat implements WireFormat<Message> {
             write(piece, out);
         } else if (message instanceof Message.Capabilities capabilities) {
             write(capabilities, out);
+        } else if (message instanceof Message.Progress report) {
+            write(report, out);
         } else if (message instanceof Message.SummarisedRows rows) {
             write(rows, out);
         } else {
@@ -178,6 +180,7 @@ public final class MessageFormat implements WireFormat<Message> {
             case DIGEST -> readDigest(in);
             case CHECK -> new Message.Check(readFingerprint(in));
             case CAPABILITIES -> readCapabilities(in);
+            case PROGRESS -> new Message.Progress(in.readReplica(), Member.FORMAT.read(in), in.readFlag());
             case PULL -> readPull(in);
             case PUSH -> readPush(in);
             case ATOMIC_PUSH -> readAtomicPush(in);
@@ -228,6 +231,13 @@ public final class MessageFormat implements WireFormat<Message> {
         if (enclosed != null) {
             out.writeBytes(enclosed);
         }
+    }
+
+    private static void write(Message.Progress report, WireOutput out) {
+        write(MessageCode.PROGRESS, out);
+        out.writeReplica(report.sender());
+        Member.FORMAT.write(report.members(), out);
+        out.writeCount(report.asks() ? 1 : 0);
     }
 
     private static Message readCapabilities(WireInput in) {

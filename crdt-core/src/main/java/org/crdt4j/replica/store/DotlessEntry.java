@@ -17,6 +17,7 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.internal.Article;
 import org.crdt4j.op.OperationLog;
@@ -139,9 +140,11 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
     }
 
     @Override
-    void compact(VersionVector stable) {
-        dropSpare();
-        super.compact(stable);
+    void compact(Stability stability) {
+        if (stability.isFinal() || (spare != null && !spare.outlastsCompaction())) {
+            dropSpare();
+        }
+        super.compact(stability);
     }
 
     @Override

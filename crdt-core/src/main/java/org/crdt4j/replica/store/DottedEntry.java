@@ -15,6 +15,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.message.Fingerprint;
@@ -147,9 +148,13 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     }
 
     @Override
-    void compact(VersionVector stable) {
-        removals = null;
-        super.compact(stable);
+    void compact(Stability stability) {
+        if (stability.isFinal()) {
+            removals = null;
+        } else if (removals != null) {
+            removals.require(stability.seenByActive()); // what is dropped is not in the log
+        }
+        super.compact(stability);
     }
 
     /* only the live map knows which entries have expired */

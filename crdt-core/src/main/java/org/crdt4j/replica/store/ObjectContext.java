@@ -25,6 +25,9 @@ public class ObjectContext implements ReplicaContext, Tentative {
     /* null if the version covers it */
     private @Nullable VersionVector floor;
 
+    private boolean hasOwnTimes;
+    private boolean areOwnTimesTaken;
+
     public ObjectContext(ReplicaState state, MutableCausalContext objectClock) {
         this.state = state;
         this.objectClock = objectClock;
@@ -32,7 +35,12 @@ public class ObjectContext implements ReplicaContext, Tentative {
 
     /** Returns a context that reflects the same events. */
     final ObjectContext copy() {
-        ObjectContext copy = new ObjectContext(state, new MutableCausalContext(objectClock.snapshot()));
+        ObjectContext copy = new ObjectContext(state, new MutableCausalContext(objectClock.snapshot())) {
+            @Override
+            public void noteOwnTime() {
+                ObjectContext.this.noteOwnTime();
+            }
+        };
         copy.raiseFloor(floor());
         return copy;
     }
@@ -111,6 +119,31 @@ public class ObjectContext implements ReplicaContext, Tentative {
     @Override
     public long nextTime(long after) {
         return state.settings().clock().nextAfter(after);
+    }
+
+    /* An Instant of the application has the counter 0, see Stability. */
+    @Override
+    public long nextTimeOfRemoval(long after) {
+        long time = nextTime(after);
+        return new HybridTimestamp(time).counter() == 0 ? nextTime(time) : time;
+    }
+
+    @Override
+    public void noteOwnTime() {
+        if (!areOwnTimesTaken) {
+            hasOwnTimes = true;
+            state.noteOwnTimes();
+        }
+    }
+
+    final boolean hasOwnTimes() {
+        return hasOwnTimes;
+    }
+
+    final boolean takeOwnTimes() {
+        boolean isNew = hasOwnTimes && !areOwnTimesTaken;
+        areOwnTimesTaken = hasOwnTimes;
+        return isNew;
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.flag.GrowOnlyFlag;
 import org.crdt4j.internal.Article;
@@ -130,9 +131,9 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         }
     }
 
-    void compact(VersionVector stable) {
+    void compact(Stability stability) {
         hold(live -> {
-            live.compact(stable);
+            live.compact(stability);
             return live;
         });
     }
@@ -161,6 +162,16 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         if (!reflected.isEmpty() && context instanceof ObjectContext surroundings) {
             surroundings.raiseFloor(reflected);
         }
+    }
+
+    /** Whether this replica has given a write to this object a time of the application. */
+    public final boolean hasOwnTimes() {
+        return context instanceof ObjectContext surroundings && surroundings.hasOwnTimes();
+    }
+
+    /** Like {@link #hasOwnTimes}, but true only once. */
+    public final boolean takeOwnTimes() {
+        return context instanceof ObjectContext surroundings && surroundings.takeOwnTimes();
     }
 
     /** Returns this entry if it has the given type. */

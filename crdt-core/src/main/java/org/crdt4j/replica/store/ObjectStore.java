@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Message;
@@ -330,8 +330,8 @@ public final class ObjectStore {
     }
 
     /** Compacts an object, possibly to nothing, see {@link Crdt#compact}. */
-    public void compact(ObjectEntry<?, ?, ?> entry, VersionVector stable) {
-        entry.compact(stable);
+    public void compact(ObjectEntry<?, ?, ?> entry, Stability stability) {
+        entry.compact(stability);
         empty.compacted(entry);
     }
 

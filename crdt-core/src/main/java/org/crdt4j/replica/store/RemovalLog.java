@@ -41,6 +41,11 @@ public final class RemovalLog {
         return seen.covers(start);
     }
 
+    /** Makes the log useless for the peers that lack some events. */
+    void require(VersionVector events) {
+        start = start.join(events);
+    }
+
     /** Adds the dots that an event has removed. */
     public void add(ReplicaId maker, long event, CausalContext removed) {
         removed.forEachInterval((origin, low, high) -> add(maker, event, origin, low, high));

@@ -36,6 +36,8 @@ public final class ReplicaState {
     private final EventsBeyond beyond;
     private final ValueChecks valueChecks = new ValueChecks();
 
+    private boolean hasNewOwnTimes;
+
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
         identity = new LocalIdentity(id);
@@ -97,6 +99,17 @@ public final class ReplicaState {
 
     public Codec codec() {
         return settings.codec();
+    }
+
+    void noteOwnTimes() {
+        hasNewOwnTimes = true;
+    }
+
+    /** Returns whether {@link ObjectEntry#takeOwnTimes} may have become true for an object since the previous call. */
+    public boolean takeOwnTimes() {
+        boolean isNew = hasNewOwnTimes;
+        hasNewOwnTimes = false;
+        return isNew;
     }
 
     /** Returns the data to store in addition to the objects. */

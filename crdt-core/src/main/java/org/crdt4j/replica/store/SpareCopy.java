@@ -21,9 +21,11 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
     private static final int ALWAYS_COPIED_BYTES = Thresholds.of(512);
     private static final int BYTES_PER_CHANGE = 8;
     private static final int MIN_CHANGES = 64;
+    private static final int MAX_COMPACTIONS = 256;
 
     private final int mostChanges;
     private int changes;
+    private int compactions;
 
     /* soft, so that objects that are no longer used in transactions do not take twice the memory permanently */
     private @Nullable SoftReference<ObjectEntry<T, D, C>> copy;
@@ -43,6 +45,11 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
         ObjectEntry<T, D, C> taken = copy == null ? null : copy.get();
         copy = null;
         return taken;
+    }
+
+    /** Whether the copy may stay, like a peer that has not compacted. It is replaced now and then, or it would only grow. */
+    boolean outlastsCompaction() {
+        return ++compactions <= MAX_COMPACTIONS;
     }
 
     /** Whether a transaction has taken the copy and not returned it. */

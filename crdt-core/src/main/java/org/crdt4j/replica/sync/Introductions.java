@@ -77,15 +77,15 @@ public final class Introductions {
         return announcement(false);
     }
 
-    /** Returns the digest that starts a round. */
-    public byte[] opening() {
+    /** Returns the digest that starts a round; one that asks for the peer's capabilities if that is wanted. */
+    public byte[] opening(boolean asks) {
         if (hasMetKnownPeer && !hasMetNewPeer) {
             digestsToTag = 0;
         }
         hasMetKnownPeer = false;
         hasMetNewPeer = false;
         if (digestsToTag == 0) {
-            return replies.opening();
+            return asks ? replies.taggedDigest(false) : replies.opening();
         }
         digestsToTag--;
         return replies.taggedDigest(false);

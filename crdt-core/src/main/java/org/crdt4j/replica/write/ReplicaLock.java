@@ -3,6 +3,7 @@ package org.crdt4j.replica.write;
 
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.crdt4j.replica.journal.Journal;
@@ -77,6 +78,11 @@ public final class ReplicaLock {
         journal.force();
         journal.work(!fromPeer);
         return result;
+    }
+
+    /** Pauses between two portions of long work. A monitor is not fair, so a waiting update would otherwise not get the lock. */
+    public static void giveWay() {
+        LockSupport.parkNanos(1);
     }
 
     /** Runs application code that may only read. */

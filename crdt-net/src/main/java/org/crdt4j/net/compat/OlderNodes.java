@@ -26,7 +26,12 @@ public final class OlderNodes {
 
     /** Returns the capabilities of this node in the form that a peer reads. */
     public static LinkMessage toPeer(LinkMessage.Capabilities capabilities, Identity peer) {
-        return (peer.nonce() & UPPER_HALF) == READS_CAPABILITIES ? capabilities : READS_PACKED_PUSHES;
+        return isOlder(peer) ? READS_PACKED_PUSHES : capabilities;
+    }
+
+    /** Whether a peer is of 0.1.0 or 0.2.0. */
+    public static boolean isOlder(Identity peer) {
+        return (peer.nonce() & UPPER_HALF) != READS_CAPABILITIES;
     }
 
     /** Translates the announcement of 0.2.0, and returns any other message as it is. */

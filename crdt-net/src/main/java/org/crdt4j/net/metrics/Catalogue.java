@@ -182,6 +182,7 @@ final class Catalogue {
                 figure.meter, () -> figure.value.applyAsLong(node.replica().stats())));
         LISTENERS.forEach(figure -> metrics.add(
                 figure.meter, () -> figure.value.applyAsLong(node.replica().listenerCalls())));
+        AwaitedMeters.bind(node.replica(), metrics);
         NODE.forEach(figure -> metrics.add(figure.meter, () -> figure.value.applyAsLong(node.stats())));
         metrics.add(
                 new Meter(

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.net.compat.OlderNodes;
 import org.crdt4j.net.message.Frame;
+import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
@@ -150,18 +151,29 @@ final class LinkWriter {
                 frames.add(message);
             }
         } else if (next instanceof Outgoing.Digest) {
-            byte[] digest = driver.participant().digest();
-            append(Data.Kind.DIGEST, digest);
-            byte[] audit = driver.auditAfter(digest).orElse(null);
-            if (audit != null) {
-                append(Data.Kind.DIGEST, audit);
-            }
+            writeDigest();
         } else if (next instanceof Outgoing.Part part) {
             writePart(part.parts());
         } else {
             frames.flush();
             connection.finish();
             finished = true;
+        }
+    }
+
+    private void writeDigest() throws IOException {
+        byte[] digest = driver.participant().digest();
+        append(Data.Kind.DIGEST, digest);
+        byte[] audit = driver.auditAfter(digest).orElse(null);
+        if (audit != null) {
+            append(Data.Kind.DIGEST, audit);
+        }
+        Identity peer = Objects.requireNonNull(link.peer);
+        byte[] report = driver.participant()
+                .reportFor(peer.replica(), OlderNodes.isOlder(peer))
+                .orElse(null);
+        if (report != null) {
+            append(Data.Kind.DIGEST, report);
         }
     }
 

@@ -37,6 +37,11 @@ interface Participant {
     /** Does the work that is due by now, such as the expiry of leases. */
     default void tick() {}
 
+    /** Returns the report for compaction that is to follow a digest to a peer, if there is one. */
+    default Optional<byte[]> reportFor(ReplicaId peer, boolean isOlder) {
+        return Optional.empty();
+    }
+
     Reaction receive(byte[] message);
 
     /** Processes the first message, and as many of the following ones as it likes; returns the reactions to them. */
@@ -99,6 +104,15 @@ interface Participant {
         @Override
         public void tick() {
             replica.tick();
+        }
+
+        @Override
+        public Optional<byte[]> reportFor(ReplicaId peer, boolean isOlder) {
+            if (isOlder) {
+                replica.compaction().heardOlder(peer);
+                return Optional.empty();
+            }
+            return replica.compaction().report();
         }
 
         @Override

@@ -3,6 +3,7 @@ package org.crdt4j.net.node;
 
 import java.util.List;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.net.member.MemberState;
 import org.crdt4j.replica.Replica;
 
 /** Hands identities of members that have left over to new members, see {@link org.crdt4j.replica.Succession}. */
@@ -30,6 +31,13 @@ final class Successions implements NodeListener {
     @Override
     public void unlinked(ReplicaId peer, String name) {
         replica.succession().forget(peer);
+    }
+
+    @Override
+    public void memberChanged(MemberStatus member) {
+        if (member.state() == MemberState.LEFT) {
+            replica.compaction().left(member.id());
+        }
     }
 
     /** Hands the identity of a replica that leaves over to one of its peers, if there is any. */

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
@@ -171,7 +172,10 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 cluster.send(end, Frame.encode(ready.message()), null);
             }
         } else if (next instanceof Outgoing.Digest) {
+            replica.tick();
             send(end, Data.Kind.DIGEST, replica.digest());
+            replica.reportFor(Objects.requireNonNull(end.link.peer).replica(), false)
+                    .ifPresent(report -> send(end, Data.Kind.DIGEST, report));
         } else if (next instanceof Outgoing.Part part) {
             Iterator<byte[]> parts = part.parts();
             byte[] body = parts.next();

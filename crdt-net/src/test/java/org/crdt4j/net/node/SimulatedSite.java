@@ -69,6 +69,7 @@ final class SimulatedSite {
         ReplicaBuilder builder = Replica.builder("site-" + port)
                 .storage(disk)
                 .retention(retention)
+                .autoCompaction(broken == null) // the seeds that reveal a broken rule are those without reports
                 .time(() -> Instant.ofEpochMilli(EPOCH_MILLIS + cluster.now / 1_000_000 + skewMillis))
                 .ticker(() -> cluster.now)
                 .random(identities);
@@ -226,7 +227,11 @@ final class SimulatedSite {
                 int item = random.nextInt(5);
                 int value = random.nextInt(100);
                 attempt(() -> {
-                    replica().<String, Integer>map("prices").put("sku-" + item, value);
+                    if (value % 3 == 0) {
+                        replica().<String, Integer>map("prices").remove("sku-" + item);
+                    } else {
+                        replica().<String, Integer>map("prices").put("sku-" + item, value);
+                    }
                     replica().<Integer>movableList("tasks").update(list -> arrange(list, item, value));
                     replica().richText("page").update(text -> mark(text, item, value));
                 });

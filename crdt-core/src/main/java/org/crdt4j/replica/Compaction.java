@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.write.ReplicaLock;
+
+/**
+ * What compaction waits for. A replica drops the traces of removed data when it knows that every replica has the removal; see {@link
+ * Replica#compact()}. Thread-safe.
+ */
+public final class Compaction {
+
+    /* each takes the lock anew, for about a thousand rows */
+    private static final int PORTIONS_IN_PASSING = 16;
+
+    private final Automation automation;
+    private final ReplicaLock replicaLock;
+
+    Compaction(Automation automation, ReplicaLock replicaLock) {
+        this.automation = automation;
+        this.replicaLock = replicaLock;
+    }
+
+    /**
+     * Promises that no more writes come with a time of their own before a watermark. A map or set that takes such writes keeps its removals,
+     * so that a late write still loses against them; those before the watermark are then dropped.
+     *
+     * <p>It is a change that reaches all replicas. A watermark never goes back. From then on, all objects with the prefix keep their later
+     * removals, even if they have had no such write yet. A write that breaks the promise is refused or brings its key back.
+     *
+     * @param prefix the name of an object, or the beginning of several names
+     * @param watermark the earliest time that a write can still have
+     * @throws IllegalArgumentException if the time is before 1970
+     */
+    public void watermark(String prefix, Instant watermark) {
+        Objects.requireNonNull(prefix, "prefix");
+        long millis = HybridTimestamp.of(watermark).millis();
+        replicaLock.changing(() -> {
+            automation.compactor().raiseWatermark(prefix, millis);
+            return millis;
+        });
+    }
+
+    /**
+     * Returns the replicas that hold up compaction: those that lack changes and have been silent for about an hour, and those of 0.1.0 and
+     * 0.2.0. {@linkplain Replica#retire Retire} one that will not return.
+     *
+     * @return for how long each has been silent
+     */
+    public Map<ReplicaId, Duration> waitsFor() {
+        synchronized (replicaLock.lock) {
+            return Collections.unmodifiableMap(automation.compactor().awaited());
+        }
+    }
+
+    /** Returns a report for a peer that has announced its capabilities, if one is due. For a node. */
+    @InternalApi
+    public Optional<byte[]> report() {
+        return replicaLock.changing(
+                () -> automation.switchOn(false) ? automation.compactor().ask() : Optional.empty(), true);
+    }
+
+    /** Records that a peer of 0.1.0 or 0.2.0 is running. For a node. */
+    @InternalApi
+    public void heardOlder(ReplicaId peer) {
+        synchronized (replicaLock.lock) {
+            if (automation.switchOn(false)) {
+                automation.compactor().heardOlder(peer);
+            }
+        }
+    }
+
+    /** Records that a member has left for good. For a node. */
+    @InternalApi
+    public void left(ReplicaId member) {
+        synchronized (replicaLock.lock) {
+            if (automation.switchOn(false)) {
+                automation.compactor().left(member);
+            }
+        }
+    }
+
+    /** Does some portions of the work that is due, unless compaction is switched off. */
+    void advance() {
+        inPortions(
+                PORTIONS_IN_PASSING,
+                () -> automation.switchOn(false) && automation.compactor().advance());
+    }
+
+    /** Ends the pass in progress and makes two more, since a type may note in one what it drops in the next. */
+    void now() {
+        replicaLock.changing(() -> automation.switchOn(true));
+        for (int pass = 0;
+                pass < 3 && replicaLock.changing(() -> automation.compactor().start());
+                pass++) {
+            inPortions(Long.MAX_VALUE, () -> automation.compactor().proceed());
+        }
+    }
+
+    private void inPortions(long most, BooleanSupplier portion) {
+        for (long done = 1; replicaLock.changing(portion::getAsBoolean, true) && done < most; done++) {
+            ReplicaLock.giveWay();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.compaction;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.message.Member;
+import org.crdt4j.replica.message.Member.Presence;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Received;
+import org.crdt4j.replica.store.ReplicaState;
+
+/** Decides who the replicas are, which of them are left out, and what all have. Guarded by the replica's lock. */
+final class Census {
+
+    private static final int MAX_WAITING_REPORTS = 2;
+
+    /* After a long pause of this replica, everyone seems to be silent. So it first makes some reports. */
+    private static final int REPORTS_AFTER_PAUSE = 2;
+
+    /* a replica that has no entry in the versions any more is left out after this time, unless it reports */
+    private static final long GONE_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final ReplicaState state;
+    private final Received received;
+    private final long patience;
+    private final Function<Boolean, Set<ReplicaId>> handedOver;
+    private final Members members = new Members();
+
+    /* reports of peers that had events which are still missing here */
+    private final Deque<Message.Progress> waiting = new ArrayDeque<>(MAX_WAITING_REPORTS);
+
+    private ReplicaId self;
+    private VersionVector counted = VersionVector.empty();
+    private long countedAt;
+
+    /* the time at which silence is measured: the present, except after a pause */
+    private long judgedAt;
+    private int reportsToMake;
+
+    Census(ReplicaState state, long patience, Function<Boolean, Set<ReplicaId>> handedOver, long now) {
+        this.state = state;
+        this.received = state.received();
+        this.patience = patience;
+        this.handedOver = handedOver;
+        self = state.id();
+        countedAt = now;
+        judgedAt = now;
+    }
+
+    Members members() {
+        return members;
+    }
+
+    /** Brings the entries up to date with this replica's identity and version. */
+    void count(long now) {
+        if (now - countedAt > patience / 2 && members.all().size() > 1) {
+            reportsToMake = REPORTS_AFTER_PAUSE;
+        }
+        countedAt = now;
+        judgedAt = reportsToMake > 0 ? judgedAt : now;
+        if (!self.equals(state.id())) {
+            ReplicaId former = self;
+            self = state.id();
+            left(former, now);
+        }
+        joinWaiting();
+        VersionVector version = received.shortVersion();
+        version.forEach((origin, event) -> {
+            Member known = members.get(origin);
+            if (known == null) {
+                members.put(Member.noticed(origin, now, false));
+            } else if (counted.get(origin) > 0 && event > counted.get(origin)) {
+                members.put(known.heardAt(Math.max(now, known.heard())));
+            }
+        });
+        counted = version;
+        members.put(new Member(self, version, now, now, Presence.PRESENT, true));
+        members.removeIf(this::isForgotten);
+    }
+
+    /* A replica that is in no version cannot be retired by anyone, so it is not waited for without end. */
+    private boolean isForgotten(Member member) {
+        return isSilent(member, patience) && counted.get(member.id()) == 0;
+    }
+
+    private boolean isSilent(Member member, long millis) {
+        return judgedAt - member.silentSince() > millis;
+    }
+
+    /** Returns the entries for a peer, with the exact version of this replica. */
+    List<Member> report(long now, long period) {
+        count(now);
+        reportsToMake = Math.max(0, reportsToMake - 1);
+        members.condense(now, period);
+        members.put(new Member(self, counted, now, now, Presence.PRESENT, true));
+        return List.copyOf(members.all());
+    }
+
+    /** Takes the report of a peer. Its replicas are known at once; what they have counts when all that the peer had is here. */
+    void receive(Message.Progress report, long now) {
+        members.join(report.members().stream()
+                .filter(member -> member.presence() == Presence.PRESENT && isNews(member))
+                .map(member -> Member.noticed(member.id(), Math.min(now, member.silentSince()), member.isCurrent()))
+                .toList());
+        if (waiting.size() == MAX_WAITING_REPORTS) {
+            waiting.removeLast(); // the oldest is the first to be covered
+        }
+        waiting.addLast(report);
+        joinWaiting();
+    }
+
+    private boolean isNews(Member member) {
+        return !member.id().equals(self) && !isForgotten(member);
+    }
+
+    private void joinWaiting() {
+        long latest = state.settings().clock().latestAcceptable().millis();
+        waiting.removeIf(report -> {
+            boolean isCovered = received.version().covers(report.version());
+            if (isCovered) {
+                members.join(report.members().stream()
+                        .filter(member -> isNews(member) && Math.max(member.reported(), member.silentSince()) <= latest)
+                        .toList());
+            }
+            return isCovered || report.version().get(self) > state.identity().lastEvent();
+        });
+    }
+
+    /** Records a replica of this release. */
+    void notice(ReplicaId id, long now) {
+        members.join(List.of(Member.noticed(id, now, true)));
+    }
+
+    /** Records a sign of life of a replica of 0.1.0 or 0.2.0. */
+    void heardOlder(ReplicaId id, long now) {
+        members.put(new Member(id, VersionVector.empty(), after(id, now), now, Presence.PRESENT, false));
+    }
+
+    /** Records that a replica has ended in order. */
+    void left(ReplicaId id, long now) {
+        end(id, received.max(id) == 0 ? Presence.ENDED : Presence.ABSENT, now);
+    }
+
+    /** Records that a replica is no longer expected to report. */
+    void end(ReplicaId id, Presence presence, long now) {
+        Member known = members.get(id);
+        Member last = known == null ? Member.noticed(id, now, false) : known;
+        if (!id.equals(state.id()) && last.presence().compareTo(presence) < 0) {
+            VersionVector has = presence == Presence.ENDED ? VersionVector.empty() : last.has();
+            members.put(new Member(id, has, after(id, now), last.heard(), presence, last.isCurrent()));
+            members.limitGone();
+        }
+    }
+
+    private long after(ReplicaId id, long time) {
+        Member known = members.get(id);
+        return Math.max(time, known == null ? 1 : known.reported() + 1);
+    }
+
+    /** Returns what the replicas are known to have. Call {@link #count} before. */
+    Horizon horizon() {
+        Set<VersionVector> ofActive = Members.byIdentity();
+        Set<VersionVector> ofLeftOut = Members.byIdentity();
+        Set<ReplicaId> leftOut = new HashSet<>();
+        boolean areAllCurrent = true;
+        for (Member member : others()) {
+            areAllCurrent &= member.isCurrent();
+            if (isLeftOut(member)) {
+                leftOut.add(member.id());
+                ofLeftOut.add(member.has());
+            } else {
+                ofActive.add(member.has());
+            }
+        }
+        VersionVector active = meet(received.version(), ofActive);
+        return new Horizon(meet(active, ofLeftOut), active, leftOut, areAllCurrent);
+    }
+
+    /** Returns the horizon for the versions that the application has collected, which leave out the retired replicas. */
+    Horizon horizon(VersionVector stable, long now) {
+        judgedAt = now;
+        Set<VersionVector> versions = Members.byIdentity();
+        Set<ReplicaId> leftOut = new HashSet<>();
+        for (Member member : others()) {
+            if (member.presence() == Presence.ABSENT && !isSilent(member, patience) && !hasReturned(member.id())) {
+                leftOut.add(member.id());
+                versions.add(member.has());
+            }
+        }
+        return new Horizon(meet(stable, versions), stable, leftOut, false);
+    }
+
+    private boolean hasReturned(ReplicaId id) {
+        return received.shortVersion().origins().stream().anyMatch(origin -> origin.id() == id.id())
+                || state.id().id() == id.id();
+    }
+
+    private VersionVector meet(VersionVector first, Set<VersionVector> others) {
+        return others.stream().map(received::complete).reduce(first, VersionVector::meet);
+    }
+
+    /* the replicas that may have changes of their own */
+    private List<Member> others() {
+        Set<ReplicaId> ended = handedOver.apply(false);
+        Set<ReplicaId> unused = handedOver.apply(true);
+        List<Member> all = members.all();
+        return IntStream.range(0, all.size())
+                .filter(index -> !members.isSuperseded(index))
+                .mapToObj(all::get)
+                .filter(member -> !member.id().equals(state.id()) && member.presence() != Presence.ENDED)
+                .filter(member -> !ended.contains(member.id()))
+                .filter(member -> !(unused.contains(member.id()) && isSilent(member, patience)))
+                .toList();
+    }
+
+    /* An older release does not cope with being behind a compaction. */
+    private boolean isLeftOut(Member member) {
+        ReplicaId id = member.id();
+        if (member.presence() == Presence.ABSENT || received.isRetired(id)) {
+            return true;
+        }
+        boolean isGone = counted.get(id) == 0 && received.max(id) > 0;
+        return isGone
+                ? isSilent(member, Math.min(patience, GONE_MILLIS))
+                : !member.isOlder() && isSilent(member, patience);
+    }
+
+    /** Returns the number of active replicas that are not known to have all that this one has. */
+    long lagging() {
+        Set<VersionVector> complete = Members.byIdentity();
+        members.versions().stream().filter(has -> has.covers(counted)).forEach(complete::add);
+        return others().stream()
+                .filter(member -> !complete.contains(member.has()) && !isLeftOut(member))
+                .count();
+    }
+
+    /** Whether no other replica is known. */
+    boolean isAlone() {
+        return members.all().size() <= 1;
+    }
+
+    /** Returns the replicas that lack events and have not reported for some time, with that time. Retired ones are not listed. */
+    Map<ReplicaId, Duration> awaited(long now, long millis) {
+        Map<ReplicaId, Duration> awaited = new TreeMap<>();
+        for (Member member : others()) {
+            ReplicaId id = member.id();
+            boolean isExpected =
+                    counted.get(id) > 0 || (member.presence() == Presence.PRESENT && received.max(id) == 0);
+            long silence = Math.max(0, now - member.silentSince());
+            if (isExpected
+                    && (member.isOlder() || silence > millis)
+                    && !member.has().covers(counted)) {
+                awaited.put(id, Duration.ofMillis(silence));
+            }
+        }
+        return awaited;
+    }
+}

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.compaction;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
+import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.message.AtomicEvents;
+import org.crdt4j.replica.message.Capability;
+import org.crdt4j.replica.message.Member;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.sync.Reactions;
+import org.crdt4j.replica.write.Updates;
+
+/** Exchanges reports of who has what, and compacts what all have. Guarded by the replica's lock. */
+public final class Compactor {
+
+    /* stands for the peers of 0.1.0 and 0.2.0 on a transport that does not say who they are */
+    private static final ReplicaId SOME_OLDER_PEER = ReplicaId.of(0);
+
+    /* a replica that knows no other may only not have reached its cluster yet */
+    private static final long ALONE_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    /* limits the share of a processor to a few percent */
+    private static final long ROWS_PER_MILLI = 100;
+
+    private static final int REPORTS_UNTIL_AWAITED = 6;
+
+    private final ReplicaState state;
+    private final InstantSource time;
+    private final BooleanSupplier mayBeForked;
+    private final Census census;
+    private final ReportSchedule schedule;
+    private final Watermarks watermarks;
+    private final Passes passes;
+    private final long startedAt;
+
+    private long passedAt;
+
+    /**
+     * Creates the compactor of a replica.
+     *
+     * @param patience how long a silent replica holds up all compaction
+     * @param handedOver returns the identities that wait for a successor; for true, also those that a successor has not used
+     * @param mayBeForked whether peers may know other events under the numbers of this replica
+     */
+    public Compactor(
+            ReplicaState state,
+            Updates updates,
+            InstantSource time,
+            long patience,
+            Function<Boolean, Set<ReplicaId>> handedOver,
+            BooleanSupplier mayBeForked) {
+        this.state = state;
+        this.time = time;
+        this.mayBeForked = mayBeForked;
+        startedAt = now();
+        passedAt = startedAt;
+        census = new Census(state, patience, handedOver, startedAt);
+        schedule = new ReportSchedule(patience, startedAt);
+        watermarks = new Watermarks(state, updates);
+        passes = new Passes(state, watermarks);
+    }
+
+    /* 0 stands for "never" */
+    private long now() {
+        return Math.max(1, time.millis());
+    }
+
+    // --- reports
+
+    public boolean isReportDue() {
+        return schedule.isDue(now(), state.received().shortVersion()) && !mayBeForked.getAsBoolean();
+    }
+
+    /** Returns a report that asks for the peer's, if one is due. The peer must have {@link Capability#PROGRESS}. */
+    public Optional<byte[]> ask() {
+        if (!isReportDue()) {
+            return Optional.empty();
+        }
+        Optional<byte[]> report = report(true);
+        noteReport(report.map(bytes -> bytes.length).orElse(0));
+        return report;
+    }
+
+    private void noteReport(int bytes) {
+        schedule.made(now(), bytes, state.received().shortVersion(), census.lagging());
+    }
+
+    private Optional<byte[]> report(boolean asks) {
+        watermarks.publish();
+        try {
+            var members = census.report(now(), schedule.period());
+            return Optional.of(
+                    state.codec().encode(MessageFormat.INSTANCE, new Message.Progress(state.id(), members, asks)));
+        } catch (LimitExceededException tooManyMembers) {
+            return Optional.empty(); // this replica then holds up the others, which name it
+        }
+    }
+
+    /** Takes the report of a peer, and replies if it asks. */
+    public Reaction receive(Message.Progress report) {
+        if (mayBeForked.getAsBoolean()) {
+            return Reactions.NOTHING;
+        }
+        census.count(now());
+        census.receive(report, now());
+        return Reactions.replying(report.asks() ? report(false).stream().toList() : List.of());
+    }
+
+    /** Records a replica of this release. */
+    public void notice(ReplicaId peer) {
+        census.notice(peer, now());
+    }
+
+    /** Records that a replica of 0.1.0 or 0.2.0 is running. Nothing is compacted meanwhile. */
+    public void heardOlder(ReplicaId peer) {
+        census.heardOlder(peer, now());
+    }
+
+    /** Like {@link #heardOlder}, for a peer whose identity is not known. */
+    public void heardSomeOlder() {
+        heardOlder(SOME_OLDER_PEER);
+        noteReport(0);
+    }
+
+    /** Records that a replica has ended in order. */
+    public void left(ReplicaId peer) {
+        census.left(peer, now());
+    }
+
+    /** Records that a replica was retired. */
+    public void absent(ReplicaId peer) {
+        census.end(peer, Member.Presence.ABSENT, now());
+    }
+
+    /** Returns the replicas that hold up compaction, and for how long they have been silent. */
+    public Map<ReplicaId, Duration> awaited() {
+        return census.awaited(now(), REPORTS_UNTIL_AWAITED * schedule.idle());
+    }
+
+    public void raiseWatermark(String prefix, long millis) {
+        watermarks.raise(prefix, millis);
+    }
+
+    // --- compaction
+
+    /** Does a portion of the work that is due; returns whether there is more. */
+    public boolean advance() {
+        if (!passes.isRunning()) {
+            long now = now();
+            long pause = Math.max(Math.min(ReportSchedule.SHORTEST, schedule.period()), passes.work() / ROWS_PER_MILLI);
+            if (now >= passedAt && now - passedAt < pause) {
+                return false;
+            }
+            passedAt = now;
+            census.count(now);
+            if ((census.isAlone() && now - startedAt < ALONE_MILLIS) || !begin()) {
+                return false;
+            }
+        }
+        return proceed();
+    }
+
+    /** Starts a pass now, unless one is in progress or there is nothing to do; returns whether there is one. */
+    public boolean start() {
+        if (passes.isRunning()) {
+            return true;
+        }
+        passedAt = now();
+        census.count(passedAt);
+        return begin();
+    }
+
+    private boolean begin() {
+        watermarks.publish();
+        watermarks.forgetDropped();
+        return passes.start(census.horizon());
+    }
+
+    /** Does a portion of the pass in progress; returns whether there is more. */
+    public boolean proceed() {
+        passes.advance();
+        return passes.isRunning();
+    }
+
+    /** Compacts all objects at once. Does nothing and returns false if this replica has not seen all events that the versions cover. */
+    public boolean compact(Collection<VersionVector> versions) {
+        VersionVector stable = state.version();
+        for (VersionVector version : versions) {
+            if (!state.version().covers(version)) {
+                return false;
+            }
+            stable = stable.meet(state.received().complete(version));
+        }
+        compact(census.horizon(stable, now()).stability().withWatermark(HybridTimestamp.MAX));
+        return true;
+    }
+
+    /** Compacts all objects at once, and makes no event. */
+    public void compact(Stability stability) {
+        for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
+            state.objects().compact(entry, watermarks.of(entry, stability));
+        }
+        AtomicEvents atomic = state.history().atomic();
+        atomic.thinning(stability.seenByAll(), name -> state.objects().get(name) != null)
+                .advance(Integer.MAX_VALUE);
+    }
+}

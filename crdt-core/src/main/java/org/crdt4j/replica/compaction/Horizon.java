@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.compaction;
+
+import java.util.Set;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
+
+/**
+ * How far the replicas have come, as a value that can be compared; see {@link Stability}.
+ *
+ * @param seenByAll the events that every known replica has
+ * @param seenByActive the events that all have but those that are left out
+ * @param leftOut the replicas that are left out
+ * @param areAllCurrent whether none may be of 0.1.0 or 0.2.0
+ */
+record Horizon(VersionVector seenByAll, VersionVector seenByActive, Set<ReplicaId> leftOut, boolean areAllCurrent) {
+
+    Stability stability() {
+        Stability stability = Stability.of(seenByAll, seenByActive, leftOut::contains);
+        return areAllCurrent ? stability.ofCurrentReplicas() : stability;
+    }
+}

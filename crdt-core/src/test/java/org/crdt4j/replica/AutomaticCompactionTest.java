@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica;
+
+import static org.crdt4j.replica.CompactingCluster.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.replica.message.Message;
+import org.junit.jupiter.api.Test;
+
+/** What replicas drop by themselves, and what they keep for a replica that is behind or for a late write. */
+final class AutomaticCompactionTest {
+
+    private static final int KEYS = 100;
+    private static final long SMALL = 100;
+
+    private final CompactingCluster cluster = new CompactingCluster();
+    private final Replica eu = cluster.open("eu");
+    private final Replica us = cluster.open("us");
+    private final Replica ship = cluster.open("ship");
+
+    private void churn(Replica replica, String map) {
+        for (int key = 0; key < KEYS; key++) {
+            cluster.advance(Duration.ofMillis(1));
+            replica.map(map).put(key, "v");
+            cluster.advance(Duration.ofMillis(1));
+            replica.map(map).remove(key);
+        }
+    }
+
+    private static void count(Replica replica, String map) {
+        for (int key = 0; key < KEYS; key++) {
+            replica.counterMap(map).increment(key);
+            replica.counterMap(map).remove(key);
+        }
+    }
+
+    private static void assertCompacted(String object, Replica... replicas) {
+        for (Replica replica : replicas) {
+            replica.checkInvariants();
+            assertTrue(bytes(replica, object) < SMALL, () -> replica.name() + ": " + replica.explain(object));
+            assertEquals(0, replica.stats().divergences());
+        }
+    }
+
+    @Test
+    void removedKeys_areDroppedEverywhere_withoutAnEvent() {
+        churn(eu, "map");
+        count(us, "counts");
+        eu.mapOf("nested", ResettableCounter.type()).update("kept", ResettableCounter::increment);
+        for (int key = 0; key < KEYS; key++) {
+            eu.mapOf("nested", ResettableCounter.type()).update(key, ResettableCounter::increment);
+            eu.mapOf("nested", ResettableCounter.type()).remove(key);
+        }
+        VersionVector made = eu.version().join(us.version());
+        cluster.settle(eu, us, ship);
+
+        List.of("map", "counts", "nested").forEach(object -> assertCompacted(object, eu, us, ship));
+        assertEquals(made, ship.version());
+    }
+
+    @Test
+    void deletedCounter_isDroppedAfterTheRetention() {
+        eu.counter("visits").increment(3);
+        cluster.settle(eu, us, ship);
+        us.counter("visits").delete();
+        cluster.days(2, eu, us, ship);
+
+        assertEquals(0, eu.stats().objects());
+        assertEquals(0, ship.stats().objects());
+    }
+
+    @Test
+    void counterMapThatNeverRests_isCompacted() {
+        count(eu, "counts");
+        for (int round = 0; round < 10; round++) {
+            List.of(eu, us, ship)
+                    .forEach(replica -> replica.counterMap("counts").increment("busy"));
+            cluster.run(Duration.ofSeconds(10), 1, eu, us, ship);
+        }
+        assertCompacted("counts", eu, us, ship);
+    }
+
+    @Test
+    void replicaWithoutPeers_compactsAtEachCall() {
+        churn(eu, "map");
+        count(eu, "counts");
+        eu.compact();
+
+        assertCompacted("map", eu);
+        assertCompacted("counts", eu);
+    }
+
+    @Test
+    void switchedOff_dropsNothing_andHoldsNobodyUp() {
+        Replica off = cluster.open(cluster.builder("off").autoCompaction(false));
+        churn(off, "map");
+        cluster.settle(eu, off);
+
+        assertCompacted("map", eu);
+        assertTrue(bytes(off, "map") > KEYS);
+    }
+
+    @Test
+    void serverThatOnlyAnswers_compacts() {
+        churn(eu, "map");
+        for (int round = 0; round < 6; round++) {
+            cluster.advance(Duration.ofMinutes(5));
+            Talk.deliver(eu, us, eu.digest());
+        }
+        assertCompacted("map", eu, us);
+    }
+
+    @Test
+    void silentReplica_holdsUpCountsForSevenDays_andMapsUntilItIsBack() {
+        eu.map("map").put("order", "open");
+        ship.counterMap("counts").increment("ship", 100);
+        cluster.settle(eu, us, ship);
+        ship.map("map").put("order", "late");
+        ship.counterMap("counts").increment("ship");
+        cluster.advance(Duration.ofSeconds(1));
+        eu.map("map").remove("order");
+        eu.counterMap("counts").remove("ship");
+        churn(eu, "map");
+        count(eu, "counts");
+
+        cluster.days(6, eu, us);
+        assertTrue(bytes(us, "counts") > KEYS);
+        assertEquals(Set.of(ship.id()), us.compaction().waitsFor().keySet());
+        cluster.days(24, eu, us);
+        assertCompacted("counts", eu, us);
+        assertTrue(bytes(us, "map") > KEYS);
+
+        cluster.settle(eu, us, ship);
+        for (Replica replica : List.of(eu, us, ship)) {
+            assertEquals(Map.of(), replica.map("map").snapshot());
+            assertEquals(1, replica.counterMap("counts").get("ship"));
+            assertEquals(Map.of(), replica.compaction().waitsFor());
+        }
+        assertCompacted("map", eu, us, ship);
+    }
+
+    @Test
+    void replicaThatOnlyReads_isWaitedFor_untilThePatienceEnds() {
+        cluster.settle(eu, us, ship);
+        churn(eu, "map");
+        cluster.days(6, eu, us);
+        assertTrue(bytes(eu, "map") > KEYS);
+
+        cluster.days(2, eu, us);
+        assertCompacted("map", eu, us);
+    }
+
+    @Test
+    void pauseOfTheWholeCluster_leavesNobodyOut() {
+        cluster.settle(eu, us, ship);
+        churn(eu, "map");
+        cluster.advance(Duration.ofDays(30));
+        eu.compact();
+
+        assertTrue(bytes(eu, "map") > KEYS);
+    }
+
+    @Test
+    void retiredReplica_getsNoTotalBack_andRevivesNoKey_evenIfTheApplicationCompacts() {
+        Replica ann = cluster.builder("ann").open();
+        Replica bob = cluster.builder("bob").open();
+        Replica gone = cluster.builder("gone").open();
+        gone.counter("stock").increment(100);
+        Talk.among(ann, bob, gone);
+        gone.counter("stock").increment();
+        gone.map("map").put("order", "late");
+        cluster.advance(Duration.ofSeconds(1));
+        ann.counter("stock").reset();
+        ann.map("map").remove("order");
+        ann.retire(gone.id());
+        Talk.among(ann, bob);
+        List<VersionVector> versions = List.of(ann.version(), bob.version());
+        assertTrue(ann.compact(versions) && bob.compact(versions));
+
+        Talk.among(ann, bob, gone);
+        Talk.among(ann, bob, gone);
+        for (Replica replica : List.of(ann, bob, gone)) {
+            assertEquals(1, replica.counter("stock").value());
+            assertEquals(Map.of(), replica.map("map").snapshot());
+        }
+    }
+
+    @Test
+    void retiredReplica_holdsUpNothingAfterThePatience() {
+        ship.counterMap("map").increment("ship");
+        cluster.settle(eu, us, ship);
+        eu.retire(ship.id());
+        eu.counterMap("map").remove("ship");
+        churn(eu, "other");
+        cluster.days(8, eu, us);
+
+        assertEquals(Optional.empty(), us.explain("map"));
+        assertCompacted("other", eu, us);
+    }
+
+    @Test
+    void identityThatWasHandedOver_isNotWaitedFor() {
+        ship.counter("visits").increment();
+        cluster.settle(eu, us, ship);
+        ship.succession().handOver(eu.id());
+        Talk.exchange(ship, eu);
+        churn(eu, "map");
+        cluster.settle(eu, us);
+
+        assertCompacted("map", eu, us);
+    }
+
+    @Test
+    void restoredBackup_revivesNothing_andLosesNoWrite() {
+        InMemoryStorage disk = new InMemoryStorage();
+        Replica stored = cluster.open(cluster.builder("stored").storage(disk));
+        stored.map("map").put("old", "v");
+        stored.counterMap("counts").increment("k", 100);
+        cluster.settle(eu, stored);
+        InMemoryStorage backup = SimulatedSite.copy(disk);
+        eu.map("map").remove("old");
+        eu.counterMap("counts").remove("k");
+        cluster.days(2, eu, stored);
+        assertEquals(0, eu.stats().objects());
+        stored.close();
+
+        Replica restored = cluster.open(cluster.builder("stored").storage(new EarlierStorage(backup)));
+        restored.map("map").put("new", "v");
+        restored.counterMap("counts").increment("k");
+        cluster.settle(eu, restored);
+        for (Replica replica : List.of(eu, restored)) {
+            assertEquals(Map.of("new", "v"), replica.map("map").snapshot());
+            assertEquals(1, replica.counterMap("counts").get("k"));
+        }
+    }
+
+    @Test
+    void olderPeer_stopsAllCompaction_whileItAsks() {
+        churn(eu, "map");
+        for (int day = 0; day < 10; day++) {
+            eu.receive(Talk.encode(new Message.Pull(VersionVector.empty(), false)));
+            cluster.days(1, eu, us);
+        }
+        assertTrue(bytes(us, "map") > KEYS);
+        assertEquals(Set.of(ReplicaId.of(0)), us.compaction().waitsFor().keySet());
+    }
+
+    // --- writes with a time of their own
+
+    @Test
+    void lateWrite_losesAgainstARemoval_whoeverMadeItAndWithWhateverTime() {
+        Instant start = cluster.now();
+        cluster.advance(Duration.ofSeconds(10));
+        eu.update(tx -> tx.map("plain").put("bus", "depot", start));
+        eu.mapOf("nested", LastWriterWinsMap.<String, String>type()).update("a", map -> map.put("bus", "depot", start));
+        us.map("timed").remove("bus", start.plusSeconds(2));
+        cluster.settle(eu, us, ship);
+        us.map("plain").remove("bus");
+        us.mapOf("nested", LastWriterWinsMap.<String, String>type()).update("a", map -> map.remove("bus"));
+        cluster.days(2, eu, us, ship);
+
+        Instant late = start.plusSeconds(1);
+        for (String map : List.of("plain", "timed")) {
+            ship.map(map).put("bus", "late", late);
+            ship.map(map).put("tram", "late", late);
+            assertEquals(Map.of("tram", "late"), ship.map(map).snapshot());
+        }
+        var nested = ship.mapOf("nested", LastWriterWinsMap.<String, String>type());
+        nested.update("a", map -> map.put("bus", "late", late));
+        assertEquals(Optional.of(0), nested.read("a", LastWriterWinsMap::size));
+    }
+
+    @Test
+    void watermark_dropsTheEarlierRemovals_atAllReplicas() {
+        Instant start = cluster.now();
+        cluster.advance(Duration.ofHours(1));
+        for (int key = 0; key < KEYS; key++) {
+            eu.map("places/bus").remove(key, start);
+        }
+        eu.map("places/bus").remove("recent", start.plusSeconds(60));
+        cluster.settle(eu, us, ship);
+        assertTrue(bytes(us, "places/bus") > KEYS);
+
+        ship.compaction().watermark("places/", start.plusSeconds(30));
+        ship.compaction().watermark("places/", start);
+        cluster.settle(eu, us, ship);
+        assertCompacted("places/bus", eu, us, ship);
+        us.map("places/bus").put("recent", "late", start.plusSeconds(40));
+        assertFalse(us.map("places/bus").containsKey("recent"));
+        assertThrows(IllegalArgumentException.class, () -> us.map("places/bus").put(1, "too late", start));
+    }
+
+    @Test
+    void firstLateWrite_afterPlainRemovalsWereDropped_isNotRefused() {
+        Instant start = cluster.now();
+        churn(eu, "map");
+        cluster.settle(eu, us);
+        eu.map("map").put("unknown", "late", start);
+
+        assertEquals(Map.of("unknown", "late"), eu.map("map").snapshot());
+    }
+
+    // --- groups and portions
+
+    @Test
+    void groupsOfTransactions_areFewerThanTheObjects_andStillReachANewcomerTogether() {
+        int accounts = 12;
+        for (int from = 0; from < accounts; from++) {
+            for (int to = 0; to < from; to++) {
+                List<String> names = List.of("account" + from, "account" + to);
+                eu.update(tx -> {
+                    tx.counter(names.get(0)).decrement();
+                    tx.counter(names.get(1)).increment();
+                });
+            }
+        }
+        cluster.settle(eu, us);
+        assertEquals(accounts - 1, eu.stats().linkedGroups());
+
+        for (byte[] message : Talk.answer(eu, ship)) {
+            ship.receive(message);
+            assertEquals(
+                    0,
+                    ship.names().stream()
+                            .mapToLong(name -> ship.counter(name).value())
+                            .sum());
+        }
+        assertEquals(accounts, ship.names().size());
+    }
+
+    @Test
+    void largeMap_isCompactedInPortions_alsoInsideAnother() {
+        int keys = 20_000;
+        var outer = eu.mapOf("outer", LastWriterWinsMap.<Integer, String>type());
+        outer.update("inner", map -> {
+            for (int key = 0; key < keys; key++) {
+                map.remove(key);
+            }
+        });
+        long whole = bytes(eu, "outer");
+        cluster.advance(Duration.ofHours(1));
+
+        eu.digest();
+        assertTrue(bytes(eu, "outer") < whole / 2 && bytes(eu, "outer") > whole / 10);
+        eu.digest();
+        assertCompacted("outer", eu);
+    }
+
+    @Test
+    void patience_mustBePositive() {
+        assertThrows(IllegalArgumentException.class, () -> Replica.builder("eu").compactionPatience(Duration.ZERO));
+    }
+}
