@@ -3,13 +3,16 @@ package org.crdt4j.crdt;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.causality.TimedWrites;
@@ -116,6 +119,24 @@ public final class LastWriterWins {
         return newest >= 0
                 && writes.value(newest).value() == null
                 && writes.keepingDots(dot -> !stable.covers(dot)).isEmpty();
+    }
+
+    /**
+     * Returns the keys that can be dropped.
+     *
+     * @param present the writes of each key
+     * @param stable dots that every replica has seen
+     * @return the keys that can be dropped, see {@link #isForgettable}, with their writes
+     */
+    public static <K, V> Map<K, DotFun<Stamped<V>>> forgettable(
+            DotMap<K, DotFun<Stamped<V>>> present, VersionVector stable) {
+        Map<K, DotFun<Stamped<V>>> forgettable = new HashMap<>();
+        present.forEach((key, writes) -> {
+            if (isForgettable(writes, stable)) {
+                forgettable.put(key, writes);
+            }
+        });
+        return forgettable;
     }
 
     /**
