@@ -202,6 +202,11 @@ final class LiveObjects implements ObjectAccess {
                 : subscribe(interest.name(), type, first, listener);
     }
 
+    /** Runs an action once the listeners of an interest have heard all changes so far, even if the replica is closed. */
+    void afterListeners(Listeners.Interest interest, Runnable action) {
+        replicaLock.calling(() -> listeners.afterCalls(interest, action));
+    }
+
     /** Takes over a listener from the replica that this one replaces. It first receives the value, or the difference between the two. */
     Subscription takeOver(
             LiveObjects before,

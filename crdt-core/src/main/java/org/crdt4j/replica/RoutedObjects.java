@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public abstract non-sealed class RoutedObjects implements ReplicaObjects {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
     private static final ThreadLocal<@Nullable Running> UPDATING = new ThreadLocal<>();
 
     private final ObjectAccess access = new Access();
@@ -69,7 +67,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     protected abstract void checkTogether(String object, String other);
 
     /**
-     * Moves listeners to another replica. They first receive the difference between the two, including the loss of changes that the
+     * Moves listeners to another replica. They first receive the calls that are still queued at the previous one, and then the difference between the two, including the loss of changes that the
      * replacement lacks. A listener that began with the value receives the value again instead.
      *
      * @param before the previous replica; it may be closed
@@ -201,7 +199,11 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         private final @Nullable Consumer<Object> first;
         private final Consumer<ObjectChange<Object>> listener;
         private final Subscription open;
+
+        /* the replica that it is subscribed to, and the one that has its objects; they differ until it has heard all changes of the first */
         private Replica replica;
+        private Replica latest;
+
         private Subscription present;
         private boolean over;
 
@@ -216,23 +218,47 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             this.listener = listener;
             this.open = open;
             this.replica = replica;
+            this.latest = replica;
             this.present = of(replica, interest.type()).subscribe(interest, first, listener);
         }
 
-        synchronized void move(Replica before, Replica after) {
-            if (over || !replica.equals(before) || before.equals(after)) {
+        void move(Replica before, Replica after) {
+            Replica previous;
+            synchronized (this) {
+                if (over || !latest.equals(before) || before.equals(after)) {
+                    return;
+                }
+                latest = after;
+                previous = replica;
+            }
+            previous.objects.afterListeners(interest, () -> leave(previous));
+        }
+
+        /* If the latest replica is closed already, this fails and changes nothing; its own replacement then follows. */
+        private synchronized void leave(Replica previous) {
+            if (over || !replica.equals(previous) || latest.equals(previous)) {
                 return;
             }
-            before.listenerCalls().awaitListeners(TIMEOUT); // the previous replica first delivers its queued changes
-            present.close();
-            replica = after;
-            present = of(after, interest.type()).takeOver(before.objects, interest, first, listener);
+            Replica next = latest;
+            Subscription earlier = present;
+            present = of(next, interest.type()).takeOver(previous.objects, interest, first, listener);
+            replica = next;
+            earlier.close();
+            if (over) { // by the listener itself
+                present.close();
+            } else if (!latest.equals(next)) {
+                next.objects.afterListeners(interest, () -> leave(next));
+            }
+        }
+
+        private synchronized Replica latest() {
+            return latest;
         }
 
         /* handles a replica that was replaced while this subscription started */
         void settle() {
             with(interest.name(), current -> {
-                move(replica, current);
+                move(latest(), current);
                 return true;
             });
         }

@@ -310,4 +310,47 @@ final class ReplacedReplicaTest {
         assertEquals(List.of(emptied), ofSet);
         assertEquals(List.of(Set.of("p/gone", "p/other", "p/same"), Set.of("p/new", "p/other", "p/same")), values);
     }
+
+    @Test
+    void callsThatAreStillQueued_comeFirst_evenOverTwoReplacements() {
+        Fenced objects = new Fenced();
+        List<Runnable> tasks = new ArrayList<>();
+        objects.replica = Replica.builder("slow").listenerExecutor(tasks::add).open();
+        Replica second = Replica.builder("second").open();
+        Replica third = Replica.builder("third").open();
+        third.<String>set("o").add("next");
+        List<Object> heard = new ArrayList<>();
+        objects.set("o").onChange(change -> heard.add(change.change()));
+        objects.<String>set("o").add("lost");
+
+        objects.replaceBy(second);
+        objects.replaceBy(third);
+        while (!tasks.isEmpty()) {
+            tasks.remove(0).run();
+        }
+        objects.set("o").remove("next");
+
+        assertEquals(
+                List.of(new SetChange<>(Set.of("lost"), Set.of()), SWAPPED, new SetChange<>(Set.of(), Set.of("next"))),
+                heard);
+    }
+
+    @Test
+    void listenerThatCausesTheReplacement_hearsTheRestOfItsEventFirst() {
+        Fenced objects = new Fenced();
+        List<Object> heard = new ArrayList<>();
+        objects.listenToPrefix("", null, change -> {
+            heard.add(change.change());
+            if (heard.size() == 1) {
+                objects.replaceBy(Replica.builder("next").open());
+            }
+        });
+
+        objects.update("a", tx -> {
+            tx.counter("a").increment(1);
+            tx.counter("b").increment(2);
+        });
+
+        assertEquals(List.of(count(0, 1), count(0, 2), count(1, 0), count(2, 0)), heard);
+    }
 }

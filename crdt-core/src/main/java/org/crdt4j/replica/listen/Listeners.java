@@ -169,13 +169,25 @@ public final class Listeners {
         local = areLocal;
     }
 
-    /** Returns the states of the readable objects of an interest, for a listener that {@linkplain #goOn continues} at another replica. */
-    public List<ObjectImage<?, ?, ?>> images(Interest interest) {
+    private Stream<ObjectEntry<?, ?, ?>> entriesOf(Interest interest) {
         CrdtType<?, ?, ?> type = interest.type();
-        Stream<ObjectEntry<?, ?, ?>> entries = type == null
+        return type == null
                 ? objects.startingWith(interest.name())
                 : objects.find(interest.name(), type.name()).stream();
-        return entries.filter(ObjectEntry::isReadable)
+    }
+
+    /** Queues an action behind the calls for all changes so far of the objects of an interest. */
+    public void afterCalls(Interest interest, Runnable action) {
+        if (!backlog.isEmpty()) {
+            entriesOf(interest).forEach(this::settle);
+        }
+        callbacks().add(action);
+    }
+
+    /** Returns the states of the readable objects of an interest, for a listener that {@linkplain #goOn continues} at another replica. */
+    public List<ObjectImage<?, ?, ?>> images(Interest interest) {
+        return entriesOf(interest)
+                .filter(ObjectEntry::isReadable)
                 .<ObjectImage<?, ?, ?>>map(backlog::imageOf)
                 .toList();
     }

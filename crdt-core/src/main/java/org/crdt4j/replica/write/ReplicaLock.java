@@ -85,6 +85,16 @@ public final class ReplicaLock {
         LockSupport.parkNanos(1);
     }
 
+    /** Runs an action that only queues calls, and then makes them. The replica may be closed. */
+    public void calling(Runnable action) {
+        List<CallbackQueue> due;
+        synchronized (lock) {
+            action.run();
+            due = inside == null ? calls.withNewCalls() : List.of(); // otherwise the change in progress makes them
+        }
+        due.forEach(queue -> queue.deliver(false));
+    }
+
     /** Runs application code that may only read. */
     public <R> R reading(Supplier<R> query) {
         synchronized (lock) {
