@@ -76,7 +76,7 @@ final class NestedLeases {
 
     /** Starts the leases that were restored from a storage, less the time that has passed since their writes. */
     void resume(long nowMillis, long skewMillis) {
-        follow((write, time) -> Math.max(0, nowMillis - time.millis() - (isOwn(write) ? 0 : skewMillis)));
+        follow((write, time) -> Math.max(0, Math.max(0, nowMillis - time.millis()) - (isOwn(write) ? 0 : skewMillis)));
     }
 
     /** Removes up to a number of entries; returns whether more may be due. */

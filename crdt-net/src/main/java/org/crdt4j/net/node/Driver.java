@@ -88,7 +88,9 @@ final class Driver {
         step((engine, now) -> engine.members().listensAt(told));
         spawn(() -> accept(bound));
         spawn(this::keepTime);
-        spawn(this::tickReplica);
+        if (participant() instanceof Participant.Real) {
+            spawn(this::tickReplica);
+        }
         return bound;
     }
 

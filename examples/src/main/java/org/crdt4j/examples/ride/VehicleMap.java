@@ -87,9 +87,8 @@ public final class VehicleMap {
         return new TreeMap<>(onTheRoad.snapshot());
     }
 
-    /** Removes vehicles that have not reported for a while. Call it periodically at every centre. */
+    /** Removes vehicles that have not reported for a while. A node does this by itself. */
     public void tidy() {
         onTheRoad.expire();
-        onTheRoad.removeExpired();
     }
 }

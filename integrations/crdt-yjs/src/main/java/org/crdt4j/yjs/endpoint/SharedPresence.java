@@ -104,11 +104,7 @@ final class SharedPresence {
         }
         write(due);
         if (expires) {
-            whileOpen(() -> {
-                if (!states.expire().isEmpty()) {
-                    states.removeExpired();
-                }
-            });
+            whileOpen(states::expire);
         }
     }
 
