@@ -22,8 +22,9 @@ public final class MutableCausalContext implements DotCover {
      * gaps share one array. An array of origins without free room is never modified, so contexts and snapshots can share it. */
 
     private static final int FEW = 4;
+    private static final int MANY = 32;
     private static final ReplicaId[] NONE = {};
-    private static final @Nullable GrowingIntervals[] NO_GAPS = new GrowingIntervals[FEW];
+    private static final @Nullable GrowingIntervals[] NO_GAPS = new GrowingIntervals[0];
 
     /* the array of the origin that a context started with last, which the next context usually starts with too */
     private static volatile ReplicaId[] recentSingle = NONE;
@@ -51,7 +52,7 @@ public final class MutableCausalContext implements DotCover {
         size = context.origins.length;
         origins = context.origins;
         otherPrefixes = size <= 1 ? Intervals.EMPTY : new long[size - 1];
-        beyond = size <= FEW ? NO_GAPS : new GrowingIntervals[size];
+        beyond = NO_GAPS;
         for (int index = 0; index < size; index++) {
             assign(index, context.numbers[index]);
         }
@@ -59,6 +60,10 @@ public final class MutableCausalContext implements DotCover {
 
     private long prefix(int index) {
         return index == 0 ? firstPrefix : otherPrefixes[index - 1];
+    }
+
+    private @Nullable GrowingIntervals beyond(int index) {
+        return beyond == NO_GAPS ? null : beyond[index];
     }
 
     private void setPrefix(int index, long prefix) {
@@ -76,16 +81,16 @@ public final class MutableCausalContext implements DotCover {
     }
 
     private void putBeyond(int index, @Nullable GrowingIntervals further) {
-        if (beyond[index] != further) {
+        if (beyond(index) != further) {
             if (beyond == NO_GAPS) {
-                beyond = new GrowingIntervals[Math.max(FEW, origins.length)];
+                beyond = new GrowingIntervals[origins.length];
             }
             beyond[index] = further;
         }
     }
 
     private long[] numbers(int index) {
-        GrowingIntervals further = beyond[index];
+        GrowingIntervals further = beyond(index);
         long contiguous = prefix(index);
         if (further != null) {
             return further.after(contiguous);
@@ -100,7 +105,7 @@ public final class MutableCausalContext implements DotCover {
     }
 
     private boolean covers(int index, long low, long high) {
-        GrowingIntervals further = beyond[index];
+        GrowingIntervals further = beyond(index);
         return high <= prefix(index) || (further != null && further.containsAll(low, high));
     }
 
@@ -146,7 +151,7 @@ public final class MutableCausalContext implements DotCover {
      */
     public long next(ReplicaId origin) {
         int index = indexOf(origin);
-        if (index >= 0 && beyond[index] == null) {
+        if (index >= 0 && beyond(index) == null) {
             setPrefix(index, Math.addExact(prefix(index), 1));
             return prefix(index);
         }
@@ -165,7 +170,7 @@ public final class MutableCausalContext implements DotCover {
         if (index < 0) {
             return 0;
         }
-        GrowingIntervals further = beyond[index];
+        GrowingIntervals further = beyond(index);
         return further == null ? prefix(index) : Math.max(prefix(index), further.max());
     }
 
@@ -181,7 +186,7 @@ public final class MutableCausalContext implements DotCover {
         if (index >= 0 && low <= prefix(index)) {
             return Math.min(prefix(index), high);
         }
-        GrowingIntervals further = index < 0 ? null : beyond[index];
+        GrowingIntervals further = index < 0 ? null : beyond(index);
         return further == null ? high : further.alikeUntil(low, high);
     }
 
@@ -194,7 +199,7 @@ public final class MutableCausalContext implements DotCover {
      */
     public boolean add(ReplicaId origin, long counter) {
         int index = indexOf(origin);
-        if (index >= 0 && beyond[index] == null && counter == prefix(index) + 1) {
+        if (index >= 0 && beyond(index) == null && counter == prefix(index) + 1) {
             setPrefix(index, counter);
             return true;
         }
@@ -226,7 +231,7 @@ public final class MutableCausalContext implements DotCover {
         if (high <= prefix(index)) {
             return false;
         }
-        GrowingIntervals further = beyond[index];
+        GrowingIntervals further = beyond(index);
         if (low - 1 <= prefix(index)) {
             setPrefix(index, further == null ? high : join(index, further, high));
             return true;
@@ -259,10 +264,10 @@ public final class MutableCausalContext implements DotCover {
         }
         int at = -(index + 1);
         if (size == origins.length) {
-            int capacity = size + (size >> 1) + 1;
+            int capacity = size + Math.min(size >> 1, MANY + (size >> 4)) + 1;
             origins = Arrays.copyOf(origins, capacity);
             otherPrefixes = Arrays.copyOf(otherPrefixes, capacity - 1);
-            if (capacity > beyond.length) {
+            if (beyond != NO_GAPS) {
                 beyond = Arrays.copyOf(beyond, capacity);
             }
         }
@@ -282,6 +287,38 @@ public final class MutableCausalContext implements DotCover {
         return at;
     }
 
+    /* Inserts the missing ones of ascending origins, without events. One at a time, that would take quadratic time. */
+    private void insertAll(ReplicaId[] wanted) {
+        int missing = 0;
+        for (ReplicaId origin : wanted) {
+            missing += BinarySearch.indexOf(origins, size, origin) < 0 ? 1 : 0;
+        }
+        if (missing <= FEW) {
+            return;
+        }
+        ReplicaId[] allOrigins = new ReplicaId[size + missing];
+        long[] prefixes = new long[allOrigins.length];
+        @Nullable GrowingIntervals[] allBeyond = beyond == NO_GAPS ? NO_GAPS : new GrowingIntervals[allOrigins.length];
+        int mine = 0;
+        int theirs = 0;
+        for (int at = 0; at < allOrigins.length; at++) {
+            int order = mine == size ? 1 : theirs == wanted.length ? -1 : origins[mine].compareTo(wanted[theirs]);
+            allOrigins[at] = order <= 0 ? origins[mine] : wanted[theirs];
+            if (order <= 0) {
+                if (beyond(mine) != null) {
+                    allBeyond[at] = beyond(mine);
+                }
+                prefixes[at] = prefix(mine++);
+            }
+            theirs += order >= 0 ? 1 : 0;
+        }
+        origins = allOrigins;
+        firstPrefix = prefixes[0];
+        otherPrefixes = Arrays.copyOfRange(prefixes, 1, prefixes.length);
+        beyond = allBeyond;
+        size = allOrigins.length;
+    }
+
     private static ReplicaId[] single(ReplicaId origin) {
         ReplicaId[] single = recentSingle;
         if (single.length == 0 || !single[0].equals(origin)) {
@@ -297,6 +334,9 @@ public final class MutableCausalContext implements DotCover {
      * @return whether any of them is new
      */
     public boolean addAll(CausalContext other) {
+        if (other.origins.length > MANY) {
+            insertAll(other.origins);
+        }
         boolean grew = false;
         for (int index = 0; index < other.origins.length; index++) {
             long[] theirs = other.numbers[index];

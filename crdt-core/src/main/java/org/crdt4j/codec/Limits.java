@@ -12,12 +12,12 @@ package org.crdt4j.codec;
  * @param maxMessageBytes the size of a message in bytes, 64 MiB by default
  * @param maxValueBytes the encoded size in bytes of one application value, for instance an element or a key, 1 MiB by default
  * @param maxDepth the nesting depth of a value: lists in lists, records in records; 32 by default
- * @param maxReplicas the number of replica identities in one message, 65,536 by default
+ * @param maxReplicas the number of replica identities in one message, 2,000,000 by default
  * @param maxItems the total number of entries, dots, intervals and elements of collections, 2,000,000 by default
  */
 public record Limits(int maxMessageBytes, int maxValueBytes, int maxDepth, int maxReplicas, int maxItems) {
 
-    private static final Limits DEFAULTS = new Limits(64 << 20, 1 << 20, 32, 1 << 16, 2_000_000);
+    private static final Limits DEFAULTS = new Limits(64 << 20, 1 << 20, 32, 2_000_000, 2_000_000);
 
     /** Checks that every limit is positive, and that the depth is at most 1,000. */
     public Limits {

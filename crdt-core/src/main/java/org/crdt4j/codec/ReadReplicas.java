@@ -3,16 +3,13 @@ package org.crdt4j.codec;
 
 import java.util.Arrays;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.SharedIdentities;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.internal.Numbering;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas that a message has defined so far, by index, each with the number of its previous dot. */
 final class ReadReplicas {
-
-    /* Recently read identities, so that the objects of a replica share one instance for each peer. Any thread may replace any of them: an
-     * identity is immutable. */
-    private static final @Nullable ReplicaId[] RECENT = new ReplicaId[256];
 
     private static final ReplicaId UNDEFINED = ReplicaId.of(0);
     private static final long[] NONE = {};
@@ -44,7 +41,7 @@ final class ReadReplicas {
 
     /** Gives a replica the next index, or refuses it if it already has one. */
     void define(long id, int incarnation) {
-        ReplicaId replica = shared(id, incarnation);
+        ReplicaId replica = SharedIdentities.of(id, incarnation, size);
         if (size == 0) {
             first = replica;
         } else {
@@ -62,15 +59,5 @@ final class ReadReplicas {
         if (table.add(replica) == otherCounters.length) {
             otherCounters = Arrays.copyOf(otherCounters, 2 * size);
         }
-    }
-
-    private static ReplicaId shared(long id, int incarnation) {
-        int place = (int) id + incarnation & RECENT.length - 1;
-        ReplicaId replica = RECENT[place];
-        if (replica == null || replica.id() != id || replica.incarnation() != incarnation) {
-            replica = new ReplicaId(id, incarnation);
-            RECENT[place] = replica;
-        }
-        return replica;
     }
 }

@@ -170,7 +170,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
-        succession = new Succession(retirement.handover());
+        succession = new Succession(retirement);
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
         restore(builder.storage);

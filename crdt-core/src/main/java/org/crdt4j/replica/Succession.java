@@ -3,8 +3,10 @@ package org.crdt4j.replica;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.identity.Handover;
+import org.crdt4j.replica.identity.RetirementCoordinator;
 
 /**
  * Passes identities from replicas that end to replicas that start. Versions, clocks and counters have an entry for each identity, so they
@@ -20,10 +22,29 @@ import org.crdt4j.replica.identity.Handover;
  */
 public final class Succession {
 
+    private final RetirementCoordinator retirement;
     private final Handover handover;
 
-    Succession(Handover handover) {
-        this.handover = handover;
+    Succession(RetirementCoordinator retirement) {
+        this.retirement = retirement;
+        this.handover = retirement.handover();
+    }
+
+    /** {@return whether the replica has no storage, so that its identity ends with its process} */
+    @InternalApi
+    public boolean isEphemeral() {
+        return handover.takesPart();
+    }
+
+    /**
+     * Takes the identities of a replica without storage out of the versions, because it has been absent for long. Unlike after {@link
+     * Replica#retire}, it keeps its identity and its rights if it returns.
+     *
+     * @param member the identity with which that replica has started
+     */
+    @InternalApi
+    public void retireAbsent(ReplicaId member) {
+        retirement.retireAbsent(Objects.requireNonNull(member, "member"));
     }
 
     /**

@@ -139,4 +139,19 @@ class MutableCausalContextTest {
         assertFalse(context.fill(A, 0));
         assertTrue(context.snapshot().isEmpty());
     }
+
+    @Test
+    void manyOriginsAtOnce_giveTheSameAsOneAtATime() {
+        MutableCausalContext atOnce = new MutableCausalContext();
+        MutableCausalContext singly = new MutableCausalContext();
+        for (int step : new int[] {5, 3, 2}) {
+            MutableCausalContext more = new MutableCausalContext();
+            for (int origin = step; origin < 300; origin += step) {
+                more.add(ReplicaId.of(origin), step == 5 ? 1 : step);
+                singly.add(ReplicaId.of(origin), step == 5 ? 1 : step);
+            }
+            atOnce.addAll(more.snapshot());
+            assertEquals(singly.snapshot(), atOnce.snapshot());
+        }
+    }
 }

@@ -47,4 +47,17 @@ final class NumberingTest {
             assertEquals(size, copy.find("in the copy"));
         }
     }
+
+    @Test
+    void itemsWithOneHashCode_areAllFound() {
+        Numbering<Long> numbering = new Numbering<>();
+        for (long item = 0; item < 1_000; item++) {
+            assertEquals(-1, numbering.find(item << 32 | item));
+            numbering.add(item << 32 | item);
+        }
+        Numbering<Long> copy = new Numbering<>(numbering);
+        for (long item = 0; item < 1_000; item++) {
+            assertEquals(item, copy.find(item << 32 | item));
+        }
+    }
 }

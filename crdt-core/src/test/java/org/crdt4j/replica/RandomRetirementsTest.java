@@ -114,7 +114,9 @@ class RandomRetirementsTest {
                 Site site = sites.get(random.nextInt(sites.size()));
                 Site other = sites.get(random.nextInt(sites.size()));
                 int choice = random.nextInt(100);
-                if (choice < 50) {
+                if (keepsNothing && choice < 4) {
+                    retireAny(site);
+                } else if (choice < 50) {
                     push(site, other);
                 } else if (choice < 80) {
                     talk(site, other);
@@ -177,7 +179,9 @@ class RandomRetirementsTest {
         private void retireAny(Site site) {
             List<ReplicaId> known = new ArrayList<>(site.replica.version().origins());
             known.remove(site.replica.id());
-            if (!known.isEmpty()) {
+            if (keepsNothing && random.nextInt(3) > 0) {
+                site.replica.succession().retireAbsent(ReplicaId.of(1 + random.nextInt(born)));
+            } else if (!known.isEmpty()) {
                 site.replica.retire(known.get(random.nextInt(known.size())));
             }
         }

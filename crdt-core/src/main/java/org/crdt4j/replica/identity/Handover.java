@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.identity;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,8 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
@@ -35,7 +38,8 @@ public final class Handover implements Upkeep {
      *   number, and with the counts of its predecessor.
      * - An owner that ends passes on its identities. One that was given to it concurrently belongs to the new owner of its identity, which
      *   records itself as the owner before it gives that identity away.
-     * - If an owner disappears without a handover, the identity remains an entry in versions, which can be retired.
+     * - If an owner disappears without a handover, the member that retires it removes its elements. That gives nobody an identity, so it
+     *   is safe if the owner was only cut off; the owner then adds the element of the identity that it uses again.
      *
      * An owner is named by its current identity, or by the one that it had before its first event, which no other replica ever uses. */
 
@@ -66,6 +70,9 @@ public final class Handover implements Upkeep {
 
     /* the number of replicas that have used the current identity before */
     private long livesBefore;
+
+    /* the last identity that a peer has passed on to this replica */
+    private @Nullable ReplicaId inherited;
 
     Handover(
             ReplicaState state,
@@ -208,9 +215,68 @@ public final class Handover implements Upkeep {
     @Override
     public void afterMessage() {
         takeOver();
+        claimAgain();
         if (!newcomers.isEmpty() && state.identity().lastEvent() > 0) {
             newcomers.removeIf(newcomer -> passOnNow(newcomer) || !isWithoutIdentity(newcomer));
         }
+    }
+
+    /* without the element, nobody could tell which identity to retire when this replica is killed */
+    private void claimAgain() {
+        ReplicaId own = state.id();
+        if (own.equals(inherited)
+                && !state.received().isRetired(own)
+                && handedOver.elements().stream().noneMatch(turn -> turn.identity.equals(own))) {
+            update(set -> set.add(new Turn(own, livesBefore, self(), null).toText()));
+        }
+    }
+
+    /** Whether this replica hands over and takes over identities, which it does if it has no storage. */
+    public boolean takesPart() {
+        return takesPart;
+    }
+
+    /** Returns the identities that have ended with a member, and removes their elements. Guarded by the replica's lock. */
+    List<ReplicaId> abandon(ReplicaId member) {
+        List<Turn> turns = handedOver.elements();
+        if (isMine(member, turns) || turns.stream().anyMatch(turn -> turn.identity.equals(member))) {
+            return List.of(); // it has handed over all that it had
+        }
+        List<Turn> ended = turns.stream()
+                .filter(turn -> lastOwner(turn, turns).equals(member) && !turn.identity.equals(state.id()))
+                .toList();
+        /* if the member was only cut off, it can still pass on the unused identities that have rights */
+        List<Turn> useless = ended.stream()
+                .filter(turn -> !turn.waits() || !hasRights(turn.identity))
+                .toList();
+        if (!useless.isEmpty()) {
+            update(set -> useless.forEach(turn -> set.remove(turn.toText())));
+        }
+        return Stream.concat(Stream.of(member), ended.stream().map(Turn::identity))
+                .toList();
+    }
+
+    /* an owner may have handed over its own identity at the same time */
+    private static ReplicaId lastOwner(Turn turn, List<Turn> turns) {
+        ReplicaId owner = turn.owner;
+        for (int steps = 0; steps < turns.size(); steps++) {
+            ReplicaId last = owner;
+            Optional<Turn> next =
+                    turns.stream().filter(other -> other.identity.equals(last)).findFirst();
+            if (next.isEmpty()) {
+                break;
+            }
+            owner = next.get().owner;
+        }
+        return owner;
+    }
+
+    private boolean hasRights(ReplicaId identity) {
+        return state.objects().all().stream()
+                .filter(entry -> entry.type().equals(BoundedCounter.type()))
+                .map(entry -> entry.as(BoundedCounter.type()).hold(BoundedCounter::rights))
+                .anyMatch(
+                        rights -> rights.getOrDefault(identity, BigInteger.ZERO).signum() > 0);
     }
 
     /* records this replica as the owner of identities that it only holds through the identity of another owner */
@@ -254,6 +320,7 @@ public final class Handover implements Upkeep {
             goOnAs.accept(turn.identity, state.received().contiguous(turn.identity));
             state.identity().beginLife(turn.lives);
             livesBefore = turn.lives;
+            inherited = turn.identity;
             if (turn.waits()) {
                 update(set -> putDown(set, turns));
             }

@@ -19,14 +19,16 @@ import org.crdt4j.replica.store.Retirements;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.ReplicaLock;
 import org.crdt4j.replica.write.Updates;
-import org.crdt4j.set.GrowOnlySet;
 import org.jspecify.annotations.Nullable;
 
 /** Retires other replicas, and gives this one a new identity when it was retired or duplicated. Guarded by the replica's lock. */
 public final class RetirementCoordinator implements Upkeep {
 
     /* The events of an old identity keep their numbers everywhere, so nothing counts twice, and a peer that lacks some gets them with a
-     * normal answer. Only a replica that still uses a retired identity is refused. */
+     * normal answer. Only a replica that still uses a retired identity is refused.
+     *
+     * What a node does by itself is provisional, since the replica may only be cut off: its entry leaves the versions, and nothing else
+     * changes. Its next event brings the entry back. */
 
     /* Two replicas with one identity may both detect that, and must not both take the same next one. */
     private static final int FAR = 1 << 20;
@@ -38,10 +40,14 @@ public final class RetirementCoordinator implements Upkeep {
     private static final long TAG_OF_NEW_STORAGE = 1;
     private static final long MIN_TAG = 1L << 34;
 
+    /* about how often a message names an identity: in its version, a clock, a floor and the content */
+    private static final int ITEMS_PER_IDENTITY = 4;
+
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
 
     private final ReplicaState state;
     private final UnconfirmedEvents unconfirmed;
+    private final ReplicaLock replicaLock;
     private final Updates updates;
     private final Journal journal;
     private final InstantSource time;
@@ -49,6 +55,7 @@ public final class RetirementCoordinator implements Upkeep {
     private final Handover handover;
     private long pausedUntil = Long.MIN_VALUE;
     private long lastEventAtFirst;
+    private int settledFor;
     private boolean hasWarned;
     private boolean hasRefused;
 
@@ -67,6 +74,7 @@ public final class RetirementCoordinator implements Upkeep {
             Supplier<ReplicaId> identities) {
         this.state = state;
         this.unconfirmed = unconfirmed;
+        this.replicaLock = replicaLock;
         this.updates = updates;
         this.journal = journal;
         this.time = time;
@@ -170,12 +178,44 @@ public final class RetirementCoordinator implements Upkeep {
     }
 
     private void retireOne(ReplicaId origin) {
-        VersionVector version = state.version();
-        if (state.received().shortVersion().get(origin) > 0) {
-            var entry = Retirements.in(state.objects()).entry(GrowOnlySet.<String>type());
-            var retirement = new Retirements.Retirement(
-                    origin, version.get(origin), state.id(), state.identity().lastEvent() + 1);
-            updates.updateForAnswers(entry, set -> set.add(retirement.toText()));
+        boolean isProvisional =
+                state.received().isGone(origin) && !state.received().isRetired(origin);
+        if (isProvisional || isInVersion(origin)) {
+            write(origin, false);
+        }
+    }
+
+    /** Provisionally retires the identities of a member without storage that has been absent for long. Thread-safe. */
+    public void retireAbsent(ReplicaId member) {
+        replicaLock.changing(() -> {
+            for (ReplicaId origin : handover.abandon(member)) {
+                if (isInVersion(origin)) {
+                    write(origin, true);
+                }
+            }
+            return member;
+        });
+    }
+
+    private boolean isInVersion(ReplicaId origin) {
+        return state.received().shortVersion().get(origin) > 0;
+    }
+
+    private void write(ReplicaId origin, boolean isProvisional) {
+        var retirement = new Retirements.Retirement(
+                origin,
+                state.received().contiguous(origin),
+                state.id(),
+                state.identity().lastEvent() + 1,
+                isProvisional);
+        updates.updateForAnswers(Retirements.in(state.objects()), table -> table.add(retirement));
+        settle();
+    }
+
+    private void settle() {
+        settledFor = state.received().retirements().size();
+        if (settledFor > 0) {
+            state.history().index().settle(state.received()::isGone);
         }
     }
 
@@ -188,6 +228,7 @@ public final class RetirementCoordinator implements Upkeep {
                 .filter(origin -> state.received().retirements().isOutdated(origin, state.id(), version.get(origin)))
                 .toList();
         again.forEach(this::retireOne);
+        settle();
         ReplicaId gone = predecessor;
         VersionVector peerVersion = state.counters().peerVersion();
         if (gone != null && !peerVersion.isEmpty() && state.version().covers(peerVersion)) {
@@ -199,12 +240,13 @@ public final class RetirementCoordinator implements Upkeep {
     /* retired identities count too, since they stay in the objects that they changed */
     private void warnIfMany(int identitiesSoFar) {
         int most = state.codec().limits().maxReplicas();
-        if (!hasWarned && identitiesSoFar > most / 2) {
+        if (!hasWarned
+                && identitiesSoFar > Math.min(most, state.codec().limits().maxItems() / ITEMS_PER_IDENTITY) / 2) {
             hasWarned = true;
             LOGGER.log(
                     Level.WARNING,
-                    "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1}."
-                            + " Raise that limit at every replica. To add fewer identities, give processes a storage,"
+                    "about {0} identities have changed this data, and synchronisation fails at maxReplicas = {1},"
+                            + " or when their entries in one message exceed maxItems. Raise these limits at every replica. To add fewer identities, give processes a storage,"
                             + " or stop them with leave()",
                     identitiesSoFar,
                     most);
@@ -214,6 +256,10 @@ public final class RetirementCoordinator implements Upkeep {
     @Override
     public void afterMessage() {
         renewIfRetired();
+        if (settledFor != state.received().retirements().size()
+                && state.beyond().isEmpty()) {
+            settle();
+        }
     }
 
     /* Waits until the version covers the retirement, and so any later incarnations. The last event under the old identity states its

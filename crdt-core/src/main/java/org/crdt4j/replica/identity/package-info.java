@@ -5,7 +5,7 @@
  * <p>Entry points:
  *
  * <ul>
- *   <li>{@code RetirementCoordinator} retires other replicas. It gives this one a new identity if it was retired, or if another
+ *   <li>{@code RetirementCoordinator} retires other replicas: finally for an operator, provisionally for a node. It gives this one a new identity if it was retired, or if another
  *       replica has its identity. The table of retirements is in {@code store}, since versions are shortened by it.
  *   <li>{@code Handover} passes the identity of a replica without storage to a successor, for the public {@code Succession}.
  *   <li>{@code ForkGuard} sees each message first. It compares the message's stamp with the {@code Openings} in {@code store}, and so finds

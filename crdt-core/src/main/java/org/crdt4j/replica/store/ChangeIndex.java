@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.SplitMix;
@@ -34,6 +37,9 @@ public final class ChangeIndex {
     /* a portion has up to 8,192 entries, so the cleaning is faster than the index grows */
     private static final int RUNS_OF_A_PORTION = 32;
     private static final int ENTRIES_BETWEEN_PORTIONS = 1_024;
+
+    /* a settled origin is visited by each query, so one with more objects stays as it is */
+    private static final int MAX_SETTLED = 32;
 
     private static final long NOT_HASHED = Long.MAX_VALUE;
 
@@ -141,6 +147,15 @@ public final class ChangeIndex {
             return hash;
         }
 
+        /** Passes on the objects whose latest event is above a number. */
+        void forEachAbove(long number, Consumer<ObjectEntry<?, ?, ?>> action) {
+            all().forEachAbove(number, (event, entry) -> {
+                if (isLatest(event, entry)) {
+                    action.accept(entry);
+                }
+            });
+        }
+
         boolean isLatest(long event, ObjectEntry<?, ?, ?> entry) {
             return latest(entry) == event;
         }
@@ -151,6 +166,9 @@ public final class ChangeIndex {
     }
 
     private final Map<ReplicaId, OriginEvents> byOrigin = new TreeMap<>();
+
+    /* the origins that are gone, null if there are none; one that changes again moves back to byOrigin */
+    private @Nullable SettledOrigins settled;
 
     /* the next event nearly always has the same origin */
     private @Nullable OriginEvents recent;
@@ -170,29 +188,68 @@ public final class ChangeIndex {
     private OriginEvents line(ReplicaId origin) {
         OriginEvents line = recent;
         if (line == null || !line.origin.equals(origin)) {
-            line = byOrigin.computeIfAbsent(origin, OriginEvents::new);
+            line = byOrigin.computeIfAbsent(origin, this::newLine);
             recent = line;
         }
         return line;
     }
 
+    private OriginEvents newLine(ReplicaId origin) {
+        OriginEvents line = new OriginEvents(origin);
+        if (settled != null) {
+            settled.take(origin).forEach(entry -> line.events.put(line.latest(entry), entry));
+        }
+        return line;
+    }
+
+    /* returns the events of an origin for reading; those of a settled one are a copy */
+    private @Nullable OriginEvents find(ReplicaId origin) {
+        OriginEvents line = byOrigin.get(origin);
+        if (line != null || settled == null) {
+            return line;
+        }
+        OriginEvents copy = new OriginEvents(origin);
+        settled.of(origin).forEach(entry -> copy.events.put(copy.latest(entry), entry));
+        return copy;
+    }
+
+    /** Moves the origins that make no more events to a form that needs a tenth of the memory. Visits all others. */
+    public void settle(Predicate<ReplicaId> isGone) {
+        SortedMap<ReplicaId, List<ObjectEntry<?, ?, ?>>> gone = new TreeMap<>();
+        byOrigin.forEach((origin, line) -> {
+            if (isGone.test(origin) && line.all().size() <= MAX_SETTLED) {
+                List<ObjectEntry<?, ?, ?>> objects = new ArrayList<>();
+                line.forEachAbove(0, objects::add);
+                gone.put(origin, objects);
+            }
+        });
+        if (!gone.isEmpty()) {
+            gone.keySet().forEach(byOrigin::remove);
+            recent = null;
+            settled = settled == null ? new SettledOrigins() : settled;
+            settled.addAll(gone);
+        }
+    }
+
     /** Removes an object's event. */
     public void remove(ReplicaId origin, long event) {
-        OriginEvents line = byOrigin.get(origin);
-        if (line != null && line.remove(event)) {
+        if (line(origin).remove(event)) {
             byOrigin.remove(origin);
             recent = null;
         }
     }
 
-    /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time only for these and the deferred ones. */
+    /** Returns the objects that changed since a version, each once, by origin and then by event. Takes time for these, the deferred ones and the settled origins. */
     public List<ObjectEntry<?, ?, ?>> since(VersionVector seen) {
         Set<ObjectEntry<?, ?, ?>> changed = new LinkedHashSet<>();
-        byOrigin.forEach((origin, line) -> line.all().forEachAbove(seen.get(origin), (event, entry) -> {
-            if (line.isLatest(event, entry)) {
-                changed.add(entry);
-            }
-        }));
+        if (settled != null) {
+            settled.forEach((origin, entry) -> {
+                if (!changed.contains(entry) && entry.clock().contiguous(origin) > seen.get(origin)) {
+                    changed.add(entry);
+                }
+            });
+        }
+        byOrigin.forEach((origin, line) -> line.forEachAbove(seen.get(origin), changed::add));
         return new ArrayList<>(changed);
     }
 
@@ -203,20 +260,20 @@ public final class ChangeIndex {
 
     /** Returns the latest event of an origin on any object, 0 if there is none. */
     public long last(ReplicaId origin) {
-        OriginEvents line = byOrigin.get(origin);
+        OriginEvents line = find(origin);
         return line == null ? 0 : line.last();
     }
 
     /** Returns a hash of the latest events of an origin on all objects, as far as they are above a number. */
     long hashAbove(ReplicaId origin, long number) {
-        OriginEvents line = byOrigin.get(origin);
+        OriginEvents line = find(origin);
         return line == null ? 0 : line.hashAbove(number);
     }
 
     /** Returns the object whose latest event of an origin has this number. */
     @Nullable
     public ObjectEntry<?, ?, ?> at(ReplicaId origin, long event) {
-        OriginEvents line = byOrigin.get(origin);
+        OriginEvents line = find(origin);
         ObjectEntry<?, ?, ?> entry = line == null ? null : line.all().get(event);
         return line != null && entry != null && line.isLatest(event, entry) ? entry : null;
     }

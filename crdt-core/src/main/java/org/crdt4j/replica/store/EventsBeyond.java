@@ -47,8 +47,8 @@ public final class EventsBeyond {
 
     /** Whether no object reflects events beyond the version. */
     public boolean isEmpty() {
-        if (!inRows.isEmpty()) {
-            inRows.removeIf(origin -> index.last(origin) <= received.contiguous(origin));
+        if (inRows.removeIf(origin -> index.last(origin) <= received.contiguous(origin)) && inRows.isEmpty()) {
+            inRows = Collections.emptySet(); // a table never shrinks, and the first answer brings all origins
         }
         return inRows.isEmpty()
                 && received.gaps().isEmpty()

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -76,15 +75,6 @@ public final class InternalSet<R> {
                     .toList();
         }
         return elements;
-    }
-
-    /** Passes on the elements that were not parsed before, for a set that only grows. */
-    void forEachNew(Consumer<R> action) {
-        for (Object text : texts()) {
-            if (!parsed.containsKey(text)) {
-                parsed.computeIfAbsent(text, this::parse).ifPresent(action);
-            }
-        }
     }
 
     private Collection<?> texts() {

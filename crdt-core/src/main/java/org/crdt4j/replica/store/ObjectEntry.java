@@ -80,7 +80,15 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
             String name, CrdtType<T, D, C> type, ReplicaContext context) {
         return type instanceof CausalType<?, ?, ?> causal
                 ? causal(name, causal, context)
-                : new DotlessEntry<>(name, type, context);
+                : new DotlessEntry<>(name, inMemory(name, type), context);
+    }
+
+    /* callers that name the set of retirements by its type in messages know no more of it than of any other object */
+    @SuppressWarnings("unchecked")
+    private static <T extends Crdt<D, C>, D extends Delta<D>, C> CrdtType<T, D, C> inMemory(
+            String name, CrdtType<T, D, C> type) {
+        boolean isTable = name.equals(Retirements.OBJECT) && type.name().equals(RetirementTable.TYPE.name());
+        return isTable ? (CrdtType<T, D, C>) RetirementTable.TYPE : type;
     }
 
     /* a causal type's live objects are causal, which the compiler cannot see here */

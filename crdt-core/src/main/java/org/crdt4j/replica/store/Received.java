@@ -17,6 +17,9 @@ public final class Received implements DotCover {
     /* An event raises one entry of the version. The entries left out of the short form still follow from the others, so only that entry is updated,
      * in constant time for any number of retired replicas. The short form is only recomputed for a retirement that is new or not covered yet. */
 
+    /* raising an entry copies the short form, so for more origins it is recomputed */
+    private static final int MAX_RAISED = 1_024;
+
     private MutableCausalContext events = new MutableCausalContext();
     private final Retirements retirements = new Retirements();
 
@@ -58,8 +61,15 @@ public final class Received implements DotCover {
         return retirements.shorten(version, reader);
     }
 
+    /** Whether a replica was finally retired, so that it must not use its identity any more. */
     public boolean isRetired(ReplicaId replica) {
         return retirements.contains(replica);
+    }
+
+    /** Whether a replica was retired, finally or provisionally, and no later event of it is known. */
+    public boolean isGone(ReplicaId replica) {
+        long last = retirements.last(replica);
+        return last > 0 && events.max(replica) <= last;
     }
 
     /** Returns the events that are no longer in the change index. A peer whose version does not cover them needs a scan. */
@@ -103,6 +113,17 @@ public final class Received implements DotCover {
         return event > 0 && addInterval(origin, 1, event);
     }
 
+    /** Adds all events of a version, in linear time. */
+    public void fill(VersionVector seen) {
+        CausalContext.Builder news = new CausalContext.Builder();
+        seen.forEach((origin, event) -> {
+            if (event > events.contiguous(origin)) {
+                news.add(origin, 1, event);
+            }
+        });
+        addAll(news.build());
+    }
+
     /** Adds consecutive events of a replica; returns whether any is new. */
     public boolean addInterval(ReplicaId origin, long first, long last) {
         boolean isNew = events.addInterval(origin, first, last);
@@ -131,6 +152,7 @@ public final class Received implements DotCover {
             raised = OnDemand.set(raised);
             raised.add(origin);
             raisedLast = origin;
+            isSteady = raised.size() <= MAX_RAISED;
         }
         if (events.max(origin) > events.contiguous(origin)) {
             gaps = OnDemand.set(gaps);

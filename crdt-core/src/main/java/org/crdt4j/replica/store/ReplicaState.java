@@ -28,7 +28,6 @@ public final class ReplicaState {
     private final ObjectStore objects;
     private final Visibility visibility;
     private final Received received = new Received();
-    private final InternalSet<Retirements.Retirement> retired;
     private final EventHistory history;
     private final Openings openings;
     private final ReplicaCounters counters = new ReplicaCounters();
@@ -43,7 +42,6 @@ public final class ReplicaState {
         identity = new LocalIdentity(id);
         openings = new Openings(identity, received);
         objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()));
-        retired = Retirements.in(objects);
         visibility = new Visibility(settings.rules());
         history = new EventHistory(settings.batchLimits());
         beyond = new EventsBeyond(received, history.index(), identity);
@@ -229,8 +227,8 @@ public final class ReplicaState {
     /** Must be called after every change of an object. */
     public void changed(ObjectEntry<?, ?, ?> entry) {
         objects.changed(entry);
-        if (entry.isInternal && entry.name().equals(Retirements.OBJECT)) {
-            retired.forEachNew(received.retirements()::add);
+        if (entry.isInternal && entry.type() == RetirementTable.TYPE) {
+            received.retirements().addAll(entry.as(RetirementTable.TYPE).crdt().state());
         }
     }
 

@@ -41,7 +41,8 @@ final class Replay {
             }
         }
         boolean isCheaper = events.size() == 1 || (!events.isEmpty() && areRowsCostly(seen, events.size()));
-        return isCheaper && !mayBeStuck(events.get(0)) ? events : List.of();
+        boolean mayBeRefused = state.received().retirements().includeAnAuthorOf(events);
+        return isCheaper && !mayBeRefused && !mayBeStuck(events.get(0)) ? events : List.of();
     }
 
     private boolean areRowsCostly(VersionVector seen, int events) {

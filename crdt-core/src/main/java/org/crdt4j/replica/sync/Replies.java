@@ -59,7 +59,7 @@ public final class Replies {
     private final Map<Message.AnswerId, SentGroups> scans = new BoundedMap<>(MAX_SCANS);
     private final Replay replay;
 
-    /* the version at which events were requested, and how often */
+    /* the short version at which events were requested, and how often */
     private VersionVector askedAt = VersionVector.empty();
     private int asked;
 
@@ -121,8 +121,8 @@ public final class Replies {
     /** Requests what is missing: first the events, then, if that did not help, the changed objects. */
     byte[] pull() {
         VersionVector version = state.version();
-        if (!version.equals(askedAt)) {
-            askedAt = version;
+        if (!state.received().shortVersion().equals(askedAt)) {
+            askedAt = state.received().shortVersion();
             asked = 0;
         }
         boolean isForEvents = asked++ < MAX_ATTEMPTS;
@@ -164,10 +164,10 @@ public final class Replies {
     Iterator<byte[]> answer(Message.Pull pull, Set<Capability> capabilities) {
         onAnswer.run();
         boolean isScan = pull.scan() || isBelowFloor(pull.version());
-        byte[] events = isScan
-                ? null
-                : inOneMessage(
-                        state.history().recent().missedBy(pull, state.received().snapshot()));
+        List<Message.AnyPush> missed = isScan
+                ? List.of()
+                : state.history().recent().missedBy(pull, state.received().snapshot());
+        byte[] events = state.received().retirements().includeAnAuthorOf(missed) ? null : inOneMessage(missed);
         if (events != null) {
             return List.of(events).iterator();
         }

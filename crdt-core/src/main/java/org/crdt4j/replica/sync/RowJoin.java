@@ -100,7 +100,7 @@ public final class RowJoin implements Assemblies.Join {
 
     /** Advances the version, once all rows of an answer or scan are joined. */
     void advanceTo(VersionVector header, Consumer<Message> store) {
-        header.forEach(state.received()::fill);
+        state.received().fill(header);
         state.counters().add(Metric.ANSWERS_COMPLETED);
         store.accept(state.mark());
     }

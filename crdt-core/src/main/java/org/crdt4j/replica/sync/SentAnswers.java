@@ -15,6 +15,9 @@ final class SentAnswers {
     /* a longer answer is not recorded, and has to be requested again as a whole */
     static final int MAX_OBJECTS = 1 << 16;
 
+    /* a complete version has an entry for each replica that was ever retired, so only a few such answers are kept */
+    private static final int OBJECTS_PER_RETIRED = 16;
+
     /**
      * One answer.
      *
@@ -24,20 +27,23 @@ final class SentAnswers {
      */
     record Sent(Request request, List<List<ObjectEntry<?, ?, ?>>> messages, Message.Advance end) {
 
-        int objects() {
-            return messages.stream().mapToInt(List::size).sum();
+        /* its objects, and the entries of its versions that the peer's short one lacks */
+        long weight() {
+            int entries = Math.max(request.since().size(), end.header().size());
+            long retired = Math.max(0, entries - end.since().size());
+            return messages.stream().mapToInt(List::size).sum() + OBJECTS_PER_RETIRED * retired;
         }
     }
 
     private final Map<Message.AnswerId, Sent> latest = new LinkedHashMap<>();
-    private int objects;
+    private long weight;
 
     void add(Sent answer) {
         latest.put(answer.end().answer(), answer);
-        objects += answer.objects();
+        weight += answer.weight();
         Iterator<Sent> oldest = latest.values().iterator();
-        while (objects > MAX_OBJECTS) {
-            objects -= oldest.next().objects();
+        while (weight > MAX_OBJECTS && latest.size() > 1) {
+            weight -= oldest.next().weight();
             oldest.remove();
         }
     }

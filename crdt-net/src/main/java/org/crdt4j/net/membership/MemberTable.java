@@ -117,7 +117,7 @@ final class MemberTable {
         return true;
     }
 
-    private void remove(ReplicaId member) {
+    void remove(ReplicaId member) {
         uncount(beliefs.remove(find(member)));
         suspicions.remove(member);
     }

@@ -290,6 +290,11 @@ public final class Membership {
         sessions.peers().forEach(peer -> send(peer, news(List.of(farewell))));
     }
 
+    /** Removes a member that is dead or has left, before its time. */
+    public void forget(ReplicaId member) {
+        beliefs.forget(member);
+    }
+
     // --- time
 
     /**

@@ -293,15 +293,26 @@ final class MembershipView {
             return;
         }
         new TreeMap<>(table.suspicions()).forEach(this::condemn);
-        for (ReplicaId forgotten : table.forget(time - pace.forget())) {
-            news.remove(forgotten);
-            findings.accept(new MembershipEvent.Forgotten(forgotten));
-        }
+        table.forget(time - pace.forget()).forEach(this::forgotten);
         long goneSince = table.goneSince();
         dueAt = goneSince == Long.MAX_VALUE ? goneSince : goneSince + pace.forget();
         for (Suspicion suspicion : table.suspicions().values()) {
             dueAt = Math.min(dueAt, suspicion.deadline());
         }
+    }
+
+    /** Removes a member now, unless it is present. */
+    void forget(ReplicaId member) {
+        Rumour belief = table.get(member);
+        if (belief != null && !belief.state().isPresent()) {
+            table.remove(member);
+            forgotten(member);
+        }
+    }
+
+    private void forgotten(ReplicaId member) {
+        news.remove(member);
+        findings.accept(new MembershipEvent.Forgotten(member));
     }
 
     private void condemn(ReplicaId suspect, Suspicion suspicion) {

@@ -200,10 +200,11 @@ public final class Seeds<A> {
      * Processes the lookup of a name that is being dialed.
      *
      * @param found the addresses that it resolves to, at least one
+     * @param needsAll whether to try all addresses soon, even if one has a link
      * @param now the time
      * @return whether to dial the name itself; if not, this attempt is over
      */
-    public boolean leadsTo(A name, List<A> found, long now) {
+    public boolean leadsTo(A name, List<A> found, boolean needsAll, long now) {
         Seed<A> seed = seeds.get(name);
         if (seed == null || seed.phase != Phase.DIALING || seed.gossiped) {
             // All addresses behind a learned name belong to the same member.
@@ -220,8 +221,8 @@ public final class Seeds<A> {
         seed.replaced = true;
         seed.peer = null;
         seeds.entrySet().removeIf(entry -> isStale(entry.getKey(), entry.getValue(), name, found));
-        boolean linked =
-                seeds.values().stream().anyMatch(other -> other.phase == Phase.LINKED && name.equals(other.name));
+        boolean linked = !needsAll
+                && seeds.values().stream().anyMatch(other -> other.phase == Phase.LINKED && name.equals(other.name));
         dialInPlaceOf(name, found, linked ? 1 : AT_ONCE, now);
         if (linked) {
             rest(seed, now);

@@ -72,6 +72,7 @@ public final class Frame {
     static final int REACH = 23;
     static final int PUSHES = 24;
     static final int CAPABILITIES = 25;
+    static final int STATUS = 40;
 
     /** The size of an identity: its number and its incarnation. */
     static final int REPLICA = Long.BYTES + Integer.BYTES;
@@ -102,6 +103,8 @@ public final class Frame {
             return whole(HELLO_ACK, greeting(ack.version(), ack.identity(), ack.attempt()));
         } else if (message instanceof LinkMessage.Capabilities capabilities) {
             return whole(CAPABILITIES, capabilities(capabilities));
+        } else if (message instanceof LinkMessage.Status status) {
+            return whole(STATUS, StatusFormat.write(status));
         } else if (message instanceof Ping ping) {
             return whole(PING, number(ping.token()));
         } else if (message instanceof Pong pong) {

@@ -12,7 +12,10 @@ public enum LinkCapability {
     REPLICA(2),
 
     /** Reads packed pushes that have a tag, as those of a replica with a storage do. It has no parameter. */
-    PACKED_TAGS(3);
+    PACKED_TAGS(3),
+
+    /** Reads {@link LinkMessage.Status}. The parameter is {@link StatusFormat.Announced}. */
+    STATUS(7);
 
     /* never reused */
     final int code;

@@ -88,6 +88,58 @@ public sealed interface LinkMessage {
         }
     }
 
+    /**
+     * Says whether the sender has the data, for a peer with {@link LinkCapability#STATUS}.
+     *
+     * @param stage how far the sender is
+     * @param absences members without storage that the receiver may never meet; only in the first status on a link
+     */
+    record Status(Stage stage, List<Absence> absences) implements LinkMessage {
+        /** The most absences in one message. */
+        public static final int LIMIT = 4_096;
+
+        /** Copies the list. */
+        public Status {
+            absences = List.copyOf(absences);
+        }
+
+        /** How far a node is with getting the data of its cluster. */
+        public enum Stage {
+            /** It does not have the data, and a peer or a seed may have it. */
+            WAITING(0),
+            /** Neither it nor a node that it reaches has data, but nobody listens at one of its seeds. */
+            SEED_DOWN(1),
+            /** It has reached all its seeds, and none has data. */
+            EMPTY(2),
+            /** It has the data; this stage is final. */
+            HAS_DATA(3);
+
+            final int code;
+
+            Stage(int code) {
+                this.code = code;
+            }
+
+            /* a stage of a later version promises nothing */
+            static Stage of(int code) {
+                for (Stage stage : values()) {
+                    if (stage.code == code) {
+                        return stage;
+                    }
+                }
+                return WAITING;
+            }
+        }
+
+        /**
+         * A member without storage.
+         *
+         * @param member its identity
+         * @param millis for how long it has been absent
+         */
+        public record Absence(ReplicaId member, long millis) {}
+    }
+
     /** Pushes that a {@link PushPacker} has packed, for a peer with {@link LinkCapability#PACKED_PUSHES}. The array is shared, not copied. */
     final class Pushes implements LinkMessage {
         private final byte[] body;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
+import java.util.List;
 import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.transport.PeerAddress;
 
 /** An action that the {@link Engine} requests. */
@@ -15,6 +17,9 @@ sealed interface Action {
 
     /** Close the connection of a link at once. */
     record Close(Link link) implements Action {}
+
+    /** Have the replica retire members that have been absent for long. */
+    record Retire(List<ReplicaId> members) implements Action {}
 
     /** Notify the listeners. */
     record Tell(Consumer<NodeListener> event) implements Action {}

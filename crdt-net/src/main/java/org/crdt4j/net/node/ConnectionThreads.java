@@ -19,6 +19,7 @@ import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
 import org.crdt4j.net.message.PushUnpacker;
 import org.crdt4j.net.message.RefusedException;
+import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.AuthenticationException;
 import org.crdt4j.net.transport.Credentials;
@@ -187,6 +188,11 @@ final class ConnectionThreads {
 
     private void learn(Map<LinkCapability, byte[]> capabilities) throws RefusedException {
         link.capabilities = Set.copyOf(capabilities.keySet());
+        byte[] status = capabilities.get(LinkCapability.STATUS);
+        if (status != null) {
+            StatusFormat.Announced announced = StatusFormat.Announced.of(status);
+            driver.step((engine, now) -> engine.peers().announced(link, announced, now));
+        }
         byte[] ofReplica = capabilities.get(LinkCapability.REPLICA);
         if (ofReplica == null) {
             return;
@@ -273,6 +279,7 @@ final class ConnectionThreads {
                     engine.reacted(link, messages.get(index), reactions.get(index), now);
                 }
             });
+            driver.checkCatchUp();
             return reactions.size();
         } catch (CorruptDataException e) {
             throw new RefusedException(RejectReason.CORRUPT_DATA, String.valueOf(e.getMessage()));

@@ -2,6 +2,8 @@
 package org.crdt4j.net.node;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,9 @@ final class Driver {
         long nonce = OlderNodes.nonce(setup.random().nextLong());
         identity = new Identity(setup.config().cluster(), self.id(), self.name(), nonce);
         engine = new Engine(identity, setup.config(), setup.random(), counters, 0);
+        if (self.hasStoredData()) {
+            readiness().restored();
+        }
     }
 
     // --- start and end
@@ -217,13 +222,14 @@ final class Driver {
         try {
             List<PeerAddress> found = setup.transport().lookUp(seed);
             if (!found.equals(List.of(seed))
-                    && !stepFor((engine, now) -> engine.members().leadsTo(seed, found, now))) {
+                    && !stepFor((engine, now) -> engine.peers().leadsTo(seed, found, now))) {
                 return;
             }
             connection = setup.transport().connect(seed, setup.config().timers().connect());
         } catch (IOException | RuntimeException e) {
             log.unreachable(seed, e);
-            step((engine, now) -> engine.dialFailed(seed, now));
+            boolean isVacant = e instanceof ConnectException || e instanceof UnknownHostException;
+            step((engine, now) -> engine.peers().dialFailed(seed, isVacant, now));
             return;
         }
         ConnectionThreads linkThreads = connected(connection, seed);
@@ -397,9 +403,33 @@ final class Driver {
             with(close.link(), ConnectionThreads::close);
         } else if (action instanceof Action.Dial dial) {
             startDialing(dial.seed());
+        } else if (action instanceof Action.Retire retire) {
+            spawn(() -> retire(retire.members())); // the timer must not wait for the replica
         } else if (action instanceof Action.Tell) {
             notices.run();
         }
+    }
+
+    private void retire(List<ReplicaId> members) {
+        try {
+            members.forEach(participant()::retireAbsent);
+        } catch (RuntimeException e) {
+            if (!leaving) {
+                isDefect("retiring " + members, e);
+            }
+        }
+    }
+
+    /** Notes if the replica has caught up with a peer that has the data. */
+    void checkCatchUp() {
+        if (!readiness().hasData()
+                && stepFor((engine, now) -> readiness().targets()).stream().anyMatch(participant()::covers)) {
+            step((engine, now) -> readiness().complete());
+        }
+    }
+
+    Readiness readiness() {
+        return engine.peers().readiness();
     }
 
     /* Called under the lock, so that events are reported in the order in which they happened. */

@@ -70,6 +70,10 @@ final class Engine {
         return outputs;
     }
 
+    Peers peers() {
+        return peers;
+    }
+
     /** Returns the members of the cluster. */
     Members members() {
         return peers.members();
@@ -124,7 +128,7 @@ final class Engine {
 
     /** Notes that a seed did not answer. */
     void dialFailed(PeerAddress seed, long now) {
-        peers.dialFailed(seed, now);
+        peers.dialFailed(seed, false, now);
     }
 
     private Link add(boolean dialed, PeerAddress remote, @Nullable PeerAddress seed, long now) {
@@ -407,7 +411,7 @@ final class Engine {
         if (link.phase == Link.Phase.OPEN) {
             peers.unlinked(link, now);
         } else if (link.phase == Link.Phase.GREETING && link.seed != null) {
-            peers.dialFailed(link.seed, now);
+            peers.dialFailed(link.seed, false, now);
         }
     }
 

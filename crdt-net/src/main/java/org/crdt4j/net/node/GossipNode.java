@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Closing the node does not close the replica. Thread-safe.
  */
 public final class GossipNode implements AutoCloseable {
+    private static final Duration HANDOVER = Duration.ofSeconds(1);
+
     private final Participant participant;
     private final Driver driver;
     private final PeerAddress address;
@@ -109,7 +111,8 @@ public final class GossipNode implements AutoCloseable {
     }
 
     /**
-     * Retires a member that will not return, see {@link Replica#retire}.
+     * Retires a member that will not return, see {@link Replica#retire}. Members without storage are {@linkplain Builder#retireAfter
+     * retired automatically}.
      *
      * @param member its identity, see {@link #members()}
      * @throws IllegalStateException if it is present, as far as this node knows
@@ -132,7 +135,7 @@ public final class GossipNode implements AutoCloseable {
     /**
      * Waits until the replica has received what a peer had when they connected. Reads before that may return older values, or none. A
      * process without storage should also wait before its first change: it then takes over the identity of a replica that has left, so that
-     * versions and counters do not grow with each start.
+     * versions and counters do not grow with each start. Any peer counts, also an empty one; for readiness, use {@link #awaitData}.
      *
      * @param timeout the longest time to wait
      * @return whether the replica has caught up
@@ -146,6 +149,46 @@ public final class GossipNode implements AutoCloseable {
             throw new InterruptedException();
         }
         return heard && replica().succession().await(Duration.ofNanos(end - System.nanoTime()));
+    }
+
+    /**
+     * Returns whether the replica has the data of its cluster, for a readiness probe. Once true, it stays true. That is so:
+     *
+     * <ul>
+     *   <li>at once, if the node has no seeds;
+     *   <li>when it has caught up with a peer that has the data; a peer that is still waiting does not count;
+     *   <li>at the first start of a cluster: each seed is this node or a node without data. The first seed does not wait for other seeds
+     *       at which no process listens;
+     *   <li>if it has data from its storage, and reaches no peer that has the data.
+     * </ul>
+     *
+     * <p>A node without data waits as long as a seed is silent or refuses it. Peers of 0.1.0 and 0.2.0 count as having the data.
+     *
+     * @return whether it has the data
+     */
+    public boolean hasData() {
+        return driver.readiness().hasData();
+    }
+
+    /**
+     * Waits until the replica {@linkplain #hasData has the data}. Like {@link #awaitCatchUp}, it then gives a process without storage a moment
+     * to take over the identity of one that has left.
+     *
+     * @param timeout the longest time to wait
+     * @return whether it has the data; false at once if the node was closed before
+     * @throws InterruptedException if the thread was interrupted
+     */
+    public boolean awaitData(Duration timeout) throws InterruptedException {
+        long start = System.nanoTime();
+        boolean hasData = driver.awaitUntil(timeout, this::hasData);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (hasData) {
+            Duration left = timeout.minusNanos(System.nanoTime() - start);
+            replica().succession().await(left.compareTo(HANDOVER) < 0 ? left : HANDOVER);
+        }
+        return hasData;
     }
 
     /** {@return the counters of the node} */
@@ -208,6 +251,7 @@ public final class GossipNode implements AutoCloseable {
         private Duration longestReconnect = Duration.ofSeconds(1);
         private NodeTimers timers = NodeTimers.standard();
         private NodeLimits limits = NodeLimits.standard();
+        private @Nullable Duration retireAfter = Duration.ofHours(1);
         private @Nullable Transport transport;
         private @Nullable SSLContext tls;
         private @Nullable KeyRing secrets;
@@ -306,6 +350,25 @@ public final class GossipNode implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sets after how long this node retires a dead member without storage, by default an hour. The member then leaves {@link
+         * GossipNode#members()} and the versions. If it was only cut off, it returns with its identity, its changes and its rights. Members
+         * with a storage, and nodes of 0.1.0 and 0.2.0, are never retired automatically.
+         *
+         * @param absence how long it must have been dead
+         */
+        public Builder retireAfter(Duration absence) {
+            NodeTimers.positive("retireAfter", absence);
+            retireAfter = absence;
+            return this;
+        }
+
+        /** Lets this node retire no member by itself. Other nodes still may, unless they have this setting too. */
+        public Builder retireManually() {
+            retireAfter = null;
+            return this;
+        }
+
         /** Sets the timeouts of the node. */
         public Builder timers(NodeTimers newTimers) {
             timers = Objects.requireNonNull(newTimers, "timers");
@@ -388,8 +451,8 @@ public final class GossipNode implements AutoCloseable {
         }
 
         /**
-         * Sets the source of threads, by default virtual threads on JDK 21 and later, else daemon threads. A node has two, one more while
-         * it calls listeners, and two for each connection.
+         * Sets the source of threads, by default daemon threads. A node has two, one more while it calls listeners, and two for each
+         * connection. With virtual threads, those of the application can hold up the node while they compute.
          *
          * @param newThreads creates threads without starting them
          */
@@ -435,9 +498,10 @@ public final class GossipNode implements AutoCloseable {
                     firstReconnect,
                     longestReconnect,
                     timers,
-                    limits);
+                    limits,
+                    retireAfter);
             RandomGenerator source = random != null ? random : new SplittableRandom(new SecureRandom().nextLong());
-            ThreadFactory factory = threads != null ? threads : Threads.cheapest("crdt4j-" + replica.name() + "-");
+            ThreadFactory factory = threads != null ? threads : Threads.platform("crdt4j-" + replica.name() + "-");
             NodeRecorder recorder = new NodeRecorder(replica.name());
             List<NodeListener> told = new ArrayList<>(listeners);
             if (replica instanceof Participant.Real real) {

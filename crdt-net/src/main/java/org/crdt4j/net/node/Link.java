@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.net.dissemination.Outbox;
 import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.message.Identity;
@@ -70,6 +71,19 @@ final class Link {
     /** How many requests for missing data were put off in a row, because the data may be in transit. */
     int putOff;
 
+    /** Whether the peer has announced that it reads a status. */
+    boolean hasAnnounced;
+
+    /** How far the peer is with getting the data; null until it has said so or sent data. */
+    LinkMessage.Status.@Nullable Stage stage;
+
+    /** Whether the versions that arrive from now on are those of a peer that has the data. */
+    boolean showsData;
+
+    /** The first such version, until this node has the data. */
+    @Nullable
+    VersionVector target;
+
     /** Whether one end closed the link because it had enough others. */
     boolean spare;
 
@@ -129,6 +143,13 @@ final class Link {
     /** Queues a message that may get lost. Returns false if it is dropped, because the peer reads too slowly. */
     boolean say(LinkMessage message) {
         return control.size() < CONTROLS && control.add(message);
+    }
+
+    /** Queues a status, which must not get lost. It replaces one that waits and has no more to say. */
+    void report(LinkMessage.Status status) {
+        control.removeIf(queued ->
+                queued instanceof LinkMessage.Status older && older.absences().isEmpty());
+        control.add(status);
     }
 
     /** Queues the answer to a ping. */

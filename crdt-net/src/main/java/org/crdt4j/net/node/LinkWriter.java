@@ -16,6 +16,7 @@ import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkCapability;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.net.transport.Transport;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,9 @@ final class LinkWriter {
         Map<LinkCapability, byte[]> own = new EnumMap<>(LinkCapability.class);
         own.put(LinkCapability.PACKED_PUSHES, new byte[0]);
         own.put(LinkCapability.PACKED_TAGS, new byte[0]);
+        var status = new StatusFormat.Announced(
+                driver.readiness().stage(), driver.participant().isEphemeral());
+        own.put(LinkCapability.STATUS, status.toBytes());
         driver.participant().capabilities().ifPresent(message -> own.put(LinkCapability.REPLICA, message));
         frames.add(OlderNodes.toPeer(new LinkMessage.Capabilities(own), Objects.requireNonNull(link.peer)));
     }

@@ -161,12 +161,6 @@ final class Members {
                 : "it belongs to the cluster \"" + peer.cluster() + "\", and this node to \"" + cluster + "\"";
     }
 
-    /** Processes the addresses that the name of a seed resolves to. Returns whether to dial the name itself. */
-    boolean leadsTo(PeerAddress seed, List<PeerAddress> found, long now) {
-        outputs.deadlineMoved();
-        return seeds.leadsTo(seed, found, now);
-    }
-
     void unreachable(ReplicaId member, long now) {
         membership.unreachable(member, now);
         if (view.isPartial()) {
@@ -427,7 +421,39 @@ final class Members {
                 && !membership.isMissed(belief.replica());
     }
 
+    /** Removes members that are retired. */
+    void forget(List<ReplicaId> retired, long now) {
+        retired.forEach(membership::forget);
+        settle(now);
+    }
+
     // --- state
+
+    /** Whether a member has a link, or is alive or suspect. */
+    boolean isPresent(ReplicaId member) {
+        Rumour belief = membership.belief(member);
+        return roster.link(member) != null || (belief != null && belief.state().isPresent());
+    }
+
+    /** Whether there is no sign that a member has failed. */
+    boolean isHealthy(ReplicaId member) {
+        Rumour belief = membership.belief(member);
+        return belief != null && belief.state() == MemberState.ALIVE && !membership.isMissed(member);
+    }
+
+    /** Returns the other members that are present. */
+    List<MemberStatus> present() {
+        return all().stream()
+                .filter(member -> !member.id().equals(self) && isPresent(member.id()))
+                .toList();
+    }
+
+    /** Returns how many present members have a smaller identity than this node. */
+    int rank() {
+        return (int) membership.others().stream()
+                .filter(other -> other.state().isPresent() && other.replica().compareTo(self) < 0)
+                .count();
+    }
 
     /** Returns all members including this node, ordered by identity. */
     List<MemberStatus> all() {

@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import org.crdt4j.net.antientropy.AntiEntropy;
 import org.crdt4j.net.dissemination.Outbox;
+import org.crdt4j.net.membership.Absences;
 import org.crdt4j.net.membership.Liveness;
 import org.crdt4j.net.membership.ProbeTiming;
 import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.transport.PeerAddress;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of the builder, and their conversion for the protocols. */
 record NodeConfig(
@@ -20,7 +22,8 @@ record NodeConfig(
         Duration firstReconnect,
         Duration longestReconnect,
         NodeTimers timers,
-        NodeLimits limits) {
+        NodeLimits limits,
+        @Nullable Duration retireAfter) {
 
     /** How many parts of answers may be sent to a peer before it acknowledges some. */
     static final int WINDOW = 16;
@@ -51,6 +54,7 @@ record NodeConfig(
         longestInterval = atMost(LONGEST, longestInterval);
         firstReconnect = atMost(LONGEST, firstReconnect);
         longestReconnect = atMost(LONGEST, longestReconnect);
+        retireAfter = retireAfter == null ? null : atMost(LONGEST, retireAfter);
         timers = new NodeTimers(
                 atMost(LONGEST, timers.connect()),
                 atMost(LONGEST, timers.handshake()),
@@ -81,6 +85,13 @@ record NodeConfig(
     ProbeTiming membershipPace() {
         long probe = timers.probe().toNanos();
         return new ProbeTiming(probe, probe * 2 / 5, SUSPICION, timers.forget().toNanos());
+    }
+
+    Absences absences() {
+        long probe = timers.probe().toNanos();
+        return retireAfter == null
+                ? new Absences(0, probe, 0)
+                : new Absences(retireAfter.toNanos(), probe, limits.members());
     }
 
     AntiEntropy.DigestTiming antiEntropyPace() {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Divergence;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
@@ -48,6 +49,24 @@ interface Participant {
     default List<Reaction> receiveAll(List<byte[]> messages) {
         return List.of(receive(messages.get(0)));
     }
+
+    /** Whether the replica has no storage. */
+    default boolean isEphemeral() {
+        return false;
+    }
+
+    /** Whether the replica has events from a storage. */
+    default boolean hasStoredData() {
+        return false;
+    }
+
+    /** Whether the replica has all events of a version. */
+    default boolean covers(VersionVector version) {
+        return true;
+    }
+
+    /** Retires a member without storage that has been absent for long. */
+    default void retireAbsent(ReplicaId member) {}
 
     /** Returns why the replica can no longer take part, if that is so. */
     default Optional<String> failure() {
@@ -123,6 +142,31 @@ interface Participant {
         @Override
         public List<Reaction> receiveAll(List<byte[]> messages) {
             return replica.receiveAll(messages);
+        }
+
+        @Override
+        public boolean isEphemeral() {
+            return replica.succession().isEphemeral();
+        }
+
+        @Override
+        public boolean hasStoredData() {
+            return !isEphemeral() && !replica.version().isEmpty();
+        }
+
+        @Override
+        public boolean covers(VersionVector version) {
+            try {
+                return replica.await(version, Duration.ZERO);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+
+        @Override
+        public void retireAbsent(ReplicaId member) {
+            replica.succession().retireAbsent(member);
         }
 
         @Override

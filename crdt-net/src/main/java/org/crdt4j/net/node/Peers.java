@@ -8,6 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.antientropy.AntiEntropy;
 import org.crdt4j.net.dissemination.Dissemination;
 import org.crdt4j.net.internal.BoundedMap;
+import org.crdt4j.net.membership.Absences;
 import org.crdt4j.net.membership.Bindings;
 import org.crdt4j.net.membership.Quarantine;
 import org.crdt4j.net.membership.Roster;
@@ -15,6 +16,7 @@ import org.crdt4j.net.membership.Seeds;
 import org.crdt4j.net.message.Identity;
 import org.crdt4j.net.message.LinkMessage;
 import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.StatusFormat;
 import org.crdt4j.net.transport.PeerAddress;
 import org.crdt4j.replica.Reaction;
 
@@ -36,6 +38,9 @@ final class Peers {
     private final AntiEntropy antiEntropy;
     private final Dissemination dissemination;
     private final Members members;
+    private final Readiness readiness;
+    private final Absences absences;
+    private final ReplicaId self;
     private final Map<ReplicaId, Boolean> linkedBefore = new BoundedMap<>(REMEMBERED);
     private boolean metItself;
     private long knownDeadline = Long.MAX_VALUE;
@@ -49,6 +54,9 @@ final class Peers {
         antiEntropy = new AntiEntropy(config.antiEntropyPace(), random, this::isAnswered, now);
         dissemination = new Dissemination(self.replica(), this::wake, this::send, this::roundTrip);
         members = new Members(self, config, random, counters, outputs, roster, seeds, now);
+        readiness = new Readiness(config, roster, members, outputs);
+        absences = config.absences();
+        this.self = self.replica();
     }
 
     Roster<Link> roster() {
@@ -58,6 +66,10 @@ final class Peers {
     /** Returns the members of the cluster. */
     Members members() {
         return members;
+    }
+
+    Readiness readiness() {
+        return readiness;
     }
 
     /** Returns the bindings of replicas to certificates. */
@@ -93,6 +105,22 @@ final class Peers {
         outputs.deadlineMoved();
     }
 
+    /** Notes what a peer has announced about itself, and tells it what this node knows. */
+    void announced(Link link, StatusFormat.Announced theirs, long now) {
+        Identity peer = link.peer;
+        if (peer == null || link.phase != Link.Phase.OPEN || link.hasAnnounced) {
+            return;
+        }
+        link.hasAnnounced = true;
+        if (theirs.isEphemeral()) {
+            absences.met(peer.replica(), now);
+            outputs.deadlineMoved();
+        }
+        readiness.told(link, theirs.stage(), true, now);
+        link.report(new LinkMessage.Status(readiness.stage(), absences.toTell(members::isHealthy, now)));
+        outputs.wake(link);
+    }
+
     /** Removes a link; does nothing if another one has replaced it. */
     void unlinked(Link link, long now) {
         Identity peer = link.peer;
@@ -108,10 +136,18 @@ final class Peers {
 
     // --- seeds
 
+    /** Processes the addresses that the name of a seed resolves to. Returns whether to dial the name itself. */
+    boolean leadsTo(PeerAddress seed, List<PeerAddress> found, long now) {
+        outputs.deadlineMoved();
+        readiness.survey().leadsTo(seed, found);
+        return seeds.leadsTo(seed, found, !readiness.hasData(), now);
+    }
+
     /** Notes which peer answered at a dialed address. */
     void answered(Link link, Identity peer) {
         if (link.seed != null) {
             seeds.answered(link.seed, peer.replica());
+            readiness.survey().answered(link.seed, peer.replica());
         }
     }
 
@@ -120,8 +156,9 @@ final class Peers {
         seeds.linked(peer.replica(), now);
     }
 
-    /** Notes that dialing has failed, or the handshake after it. */
-    void dialFailed(PeerAddress seed, long now) {
+    /** Notes that dialing has failed, or the handshake after it; and whether that shows that no process listens there. */
+    void dialFailed(PeerAddress seed, boolean isVacant, long now) {
+        readiness.survey().failed(seed, isVacant);
         ReplicaId missed = seeds.failed(seed, now);
         if (missed != null) {
             members.unreachable(missed, now);
@@ -141,6 +178,7 @@ final class Peers {
     void claimsToBeSelf(PeerAddress seed) {
         if (metItself) {
             seeds.isSelf(seed);
+            readiness.survey().isSelf(seed);
         }
     }
 
@@ -166,6 +204,12 @@ final class Peers {
             dissemination.reaches(peer.replica(), reach.peers());
         } else if (message instanceof LinkMessage.Prune) {
             dissemination.pruned(peer.replica(), now);
+        } else if (message instanceof LinkMessage.Status status) {
+            readiness.told(link, status.stage(), false, now);
+            status.absences().stream()
+                    .filter(absence -> !absence.member().equals(self))
+                    .forEach(absence -> absences.told(absence, now));
+            outputs.deadlineMoved();
         } else {
             return false;
         }
@@ -237,6 +281,9 @@ final class Peers {
                 outputs.deadlineMoved(); // a thread may be waiting for it
             }
             link.unseen = reaction.unseen();
+        }
+        if (link != null) {
+            readiness.took(link, data, reaction);
         }
         boolean grew = reaction.grew();
         boolean answer = data.kind() == Data.Kind.PART || data.kind() == Data.Kind.END;
@@ -331,6 +378,8 @@ final class Peers {
     /** Dials the seeds and sends the digests that are due. */
     void tick(long now) {
         members.tick(now);
+        readiness.review(now);
+        retireAbsent(now);
         joinTree(now);
         long followUps = dissemination.news().followUps();
         dissemination.tick(now);
@@ -354,8 +403,17 @@ final class Peers {
         }
     }
 
+    private void retireAbsent(long now) {
+        List<ReplicaId> due = absences.due(members::isPresent, members::rank, now);
+        if (!due.isEmpty()) {
+            members.forget(due, now);
+            outputs.add(new Action.Retire(due));
+        }
+    }
+
     long deadline() {
         long deadline = Math.min(seeds.deadline(), antiEntropy.deadline());
+        deadline = Math.min(deadline, Math.min(readiness.deadline(), absences.deadline()));
         return Math.min(deadline, Math.min(members.deadline(), dissemination.deadline()));
     }
 }

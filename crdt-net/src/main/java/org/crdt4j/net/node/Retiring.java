@@ -27,9 +27,9 @@ final class Retiring {
                     gone + " is present: stop it first, or wait until members() lists it as dead");
         }
         int before = end;
-        replica.version().origins().stream()
+        replica.retire(replica.version().origins().stream()
                 .filter(origin -> origin.id() == gone.id() && origin.incarnation() < before)
                 .max(Comparator.naturalOrder())
-                .ifPresent(replica::retire);
+                .orElse(gone));
     }
 }

@@ -478,6 +478,7 @@ public final class DurableStorage implements Storage {
             if (current != null && writing && !current.hasFailed()) {
                 current.seal();
                 StateFile.closed(generation, current.end()).write(disk, directory.path());
+                current.trim();
             }
         } finally {
             try {

@@ -124,6 +124,15 @@ final class JournalFile implements Closeable {
         force();
     }
 
+    /** Gives back the preallocated space. It has only zeros, so the journal reads the same whether or not this reaches the disk. */
+    void trim() throws IOException {
+        long kept = written + JournalRecord.HEADER_BYTES; // the file stays longer than its records
+        if (allocated > kept) {
+            opened.truncate(kept);
+            allocated = kept;
+        }
+    }
+
     /** Hands all appended records to the operating system, so that they survive a crash of the process. */
     void write() throws IOException {
         long wanted = end;

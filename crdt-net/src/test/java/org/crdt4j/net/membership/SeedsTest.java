@@ -107,24 +107,24 @@ final class SeedsTest {
     @Test
     void nameOfSeveralNodes_leadsToEachOfThem() {
         seeds.due(0);
-        assertFalse(seeds.leadsTo("x", List.of("x/1", "x/2", "x/3"), 0));
+        assertFalse(seeds.leadsTo("x", List.of("x/1", "x/2", "x/3"), false, 0));
         assertEquals(Set.of("x/1", "x/2", "x/3"), Set.copyOf(seeds.due(0)));
     }
 
     @Test
     void nameIsLookedUpAgain_soonWithoutALink_andRarelyWithOne() {
         seeds.due(0);
-        seeds.leadsTo("x", List.of("x/1", "x/2"), 0);
+        seeds.leadsTo("x", List.of("x/1", "x/2"), false, 0);
         seeds.due(0);
         seeds.failed("x/1", 0);
         seeds.failed("x/2", 0);
         assertEquals(List.of("x"), seeds.due(10));
-        seeds.leadsTo("x", List.of("x/2", "x/3"), 10);
+        seeds.leadsTo("x", List.of("x/2", "x/3"), false, 10);
         assertEquals(Set.of("x/2", "x/3"), Set.copyOf(seeds.due(10)));
         seeds.answered("x/3", PEER);
         seeds.linked(PEER, 11);
         assertEquals(List.of("x"), seeds.due(30));
-        seeds.leadsTo("x", List.of("x/3", "x/4", "x/5"), 30);
+        seeds.leadsTo("x", List.of("x/3", "x/4", "x/5"), false, 30);
         assertEquals(
                 1,
                 seeds.due(30).size(),
@@ -136,13 +136,13 @@ final class SeedsTest {
     @Test
     void lostLink_hasItsNameLookedUpAtOnce() {
         seeds.due(0);
-        seeds.leadsTo("x", List.of("x/1", "x/2"), 0);
+        seeds.leadsTo("x", List.of("x/1", "x/2"), false, 0);
         seeds.due(0);
         seeds.answered("x/1", PEER);
         seeds.linked(PEER, 0);
         seeds.failed("x/2", 0);
         seeds.due(10);
-        seeds.leadsTo("x", List.of("x/1"), 10);
+        seeds.leadsTo("x", List.of("x/1"), false, 10);
         seeds.unlinked(PEER, 20);
         assertEquals(Set.of("x", "x/1"), Set.copyOf(seeds.due(60)));
     }
@@ -150,27 +150,27 @@ final class SeedsTest {
     @Test
     void manyNodesBehindAName_areDialedAFewAtATime() {
         seeds.due(0);
-        seeds.leadsTo("x", IntStream.range(0, 1000).mapToObj(i -> "x/" + i).toList(), 0);
+        seeds.leadsTo("x", IntStream.range(0, 1000).mapToObj(i -> "x/" + i).toList(), false, 0);
         assertEquals(8, seeds.due(0).size());
     }
 
     @Test
     void nameThatLedToThisNode_isDialedOnceItLeadsElsewhere() {
         seeds.due(0);
-        assertTrue(seeds.leadsTo("x", List.of("x/1"), 0), "a name of one node is dialed as it is");
+        assertTrue(seeds.leadsTo("x", List.of("x/1"), false, 0), "a name of one node is dialed as it is");
         seeds.isSelf("x");
         seeds.failed("x", 0);
         assertEquals(List.of("x"), seeds.due(10));
-        assertFalse(seeds.leadsTo("x", List.of("x/1"), 10));
+        assertFalse(seeds.leadsTo("x", List.of("x/1"), false, 10));
         assertEquals(List.of(), seeds.due(10 + 1499), "it is looked up rarely");
         assertEquals(List.of("x"), seeds.due(10 + 3000));
-        assertTrue(seeds.leadsTo("x", List.of("x/2"), 3010));
+        assertTrue(seeds.leadsTo("x", List.of("x/2"), false, 3010));
     }
 
     @Test
     void nameOfAMemberHeardOf_isDialedAsItIs() {
         seeds.heardOf(PEER, "z", 10, 0);
         seeds.due(0);
-        assertTrue(seeds.leadsTo("z", List.of("z/1", "z/2"), 0));
+        assertTrue(seeds.leadsTo("z", List.of("z/1", "z/2"), false, 0));
     }
 }

@@ -43,6 +43,10 @@ final class FrameTest {
                 new LinkMessage.Have(List.of(1L, -1L, Long.MIN_VALUE)),
                 new LinkMessage.Graft(-5),
                 new LinkMessage.Prune(),
+                new LinkMessage.Status(LinkMessage.Status.Stage.HAS_DATA, List.of()),
+                new LinkMessage.Status(
+                        LinkMessage.Status.Stage.SEED_DOWN,
+                        List.of(new LinkMessage.Status.Absence(new ReplicaId(-7, 3), Long.MAX_VALUE))),
                 new LinkMessage.Reach(List.of()),
                 new LinkMessage.Reach(List.of(new ReplicaId(-7, 3), ReplicaId.of(1))),
                 new LinkMessage.Rumours(LinkMessage.Rumours.Purpose.CHECK, -1, List.of()),
@@ -94,11 +98,29 @@ final class FrameTest {
                         .reason());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0300",
+                "030000000000000001ffffffff0000000000000000",
+                "03000000000000000100000000ffffffffffffffff"
+            })
+    void statusWithAWrongLengthOrANegativeNumber_isMalformed(String payload) {
+        assertEquals(
+                RejectReason.MALFORMED,
+                assertThrows(RefusedException.class, () -> read(Frame.STATUS, payload))
+                        .reason());
+    }
+
     private static LinkMessage.Capabilities capabilities(String payload) throws RefusedException {
+        return (LinkMessage.Capabilities) read(Frame.CAPABILITIES, payload);
+    }
+
+    private static LinkMessage read(int type, String payload) throws RefusedException {
         byte[] frame = Frame.encode(new Data(Data.Kind.PUSH, HexFormat.of().parseHex(payload)));
-        frame[3] = Frame.CAPABILITIES;
+        frame[3] = (byte) type;
         ByteBuffer.wrap(frame).putInt(8, Frame.checksum(frame, 0, frame.length - Frame.HEADER));
-        return (LinkMessage.Capabilities) decode(frame, frame.length).get(0);
+        return decode(frame, frame.length).get(0);
     }
 
     @Test

@@ -15,6 +15,6 @@ final class GossipOverSecretTest extends GossipContract {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return Threads.cheapest(prefix);
+        return VirtualThreads.ifAny(prefix);
     }
 }

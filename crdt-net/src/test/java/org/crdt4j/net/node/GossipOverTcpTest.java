@@ -14,6 +14,6 @@ final class GossipOverTcpTest extends GossipContract {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return Threads.cheapest(prefix);
+        return VirtualThreads.ifAny(prefix);
     }
 }

@@ -28,7 +28,7 @@ final class NamedSeedsTest extends LiveNodes {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return Threads.cheapest(prefix);
+        return VirtualThreads.ifAny(prefix);
     }
 
     private record Named(Transport wires, List<PeerAddress> running) implements Transport {

@@ -57,7 +57,8 @@ final class SimulatedNode<P extends Participant> implements NodeListener {
                 Duration.ofMillis(50),
                 Duration.ofSeconds(1),
                 NodeTimers.standard(),
-                cluster.limits);
+                cluster.limits,
+                Duration.ofHours(1));
         Identity identity = new Identity("sim", replica.id(), replica.name(), cluster.random.nextLong());
         engine = new Engine(identity, config, cluster.random.split(), new Counters(), cluster.now);
         replica.onPush(body -> step(engine -> engine.push(body, cluster.now)));

@@ -45,7 +45,7 @@ final class TlsGossipTest extends LiveNodes {
 
     @Override
     ThreadFactory newThreads(String prefix) {
-        return Threads.cheapest(prefix);
+        return VirtualThreads.ifAny(prefix);
     }
 
     private static Transport tls(SSLContext context) {

@@ -68,6 +68,24 @@ final class DurableStorageTest {
     }
 
     @Test
+    void reservedSpace_isGivenBackAtEachClosing() throws IOException {
+        for (int opening = 1; opening <= 3; opening++) {
+            DurableStorage storage = DurableStorage.open(directory);
+            assertTrue(storage.report().cleanlyClosed());
+            try (Replica replica = open(storage)) {
+                replica.counter("sold").increment();
+                assertEquals(opening, replica.counter("sold").value());
+                assertEquals(0, replica.id().incarnation());
+                assertTrue(Files.size(file(directory, "journal")) > 1 << 20);
+                if (opening == 2) {
+                    replica.checkpoint();
+                }
+            }
+            assertTrue(Files.size(file(directory, "journal")) < 1 << 10);
+        }
+    }
+
+    @Test
     void updates_areThereAgain_afterClosing() {
         ReplicaId id;
         try (Replica replica = open()) {

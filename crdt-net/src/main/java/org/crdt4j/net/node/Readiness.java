@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.net.membership.Roster;
+import org.crdt4j.net.message.LinkMessage.Data;
+import org.crdt4j.net.message.LinkMessage.Status;
+import org.crdt4j.net.message.LinkMessage.Status.Stage;
+import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.replica.Reaction;
+
+/**
+ * Decides when a node {@linkplain GossipNode#hasData has the data}: after it has caught up with a peer that has it, or when no process can
+ * have any. Silence proves nothing, so no timeout ends the wait. Part of the {@link Engine}.
+ */
+final class Readiness {
+
+    private final Roster<Link> roster;
+    private final Members members;
+    private final Outputs outputs;
+    private final SeedSurvey survey;
+
+    /* a node with data that has this one as its seed dials it within this time */
+    private final long grace;
+
+    private volatile Stage stage;
+    private boolean isRestored;
+    private long aloneUntil = Long.MAX_VALUE;
+
+    Readiness(NodeConfig config, Roster<Link> roster, Members members, Outputs outputs) {
+        this.roster = roster;
+        this.members = members;
+        this.outputs = outputs;
+        survey = new SeedSurvey(config.seeds());
+        grace = 2 * config.longestReconnect().toNanos();
+        stage = config.seeds().isEmpty() ? Stage.HAS_DATA : Stage.WAITING;
+    }
+
+    SeedSurvey survey() {
+        return survey;
+    }
+
+    /** Thread-safe. */
+    Stage stage() {
+        return stage;
+    }
+
+    /** Thread-safe. */
+    boolean hasData() {
+        return stage == Stage.HAS_DATA;
+    }
+
+    /** Notes that the replica has data from its storage. It then only waits for peers that it can reach. */
+    void restored() {
+        isRestored = true;
+    }
+
+    /**
+     * Notes the stage of a peer.
+     *
+     * @param precedesData whether all data on the link follows this report
+     */
+    void told(Link link, Stage theirs, boolean precedesData, long now) {
+        if (link.stage != Stage.HAS_DATA) {
+            link.stage = theirs;
+        }
+        link.showsData |= precedesData && theirs == Stage.HAS_DATA;
+        review(now);
+    }
+
+    /** Notes that the replica has processed data of a peer. */
+    void took(Link link, Data data, Reaction reaction) {
+        if (hasData() || link.target != null) {
+            return;
+        }
+        if (link.stage == null) { // an older node, which cannot tell
+            link.stage = Stage.HAS_DATA;
+            link.showsData = true;
+        }
+        /* answers that were queued before the peer got the data have older versions */
+        link.showsData |= link.stage == Stage.HAS_DATA && data.kind() == Data.Kind.DIGEST;
+        if (link.showsData) {
+            reaction.seen().ifPresent(seen -> link.target = seen.sender());
+        }
+    }
+
+    /** Returns the versions of which the replica has to cover one. */
+    List<VersionVector> targets() {
+        return roster.links().stream()
+                .map(link -> link.target)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Notes that the replica has the data. */
+    void complete() {
+        if (!hasData()) {
+            aloneUntil = Long.MAX_VALUE;
+            roster.links().forEach(link -> link.target = null);
+            enter(Stage.HAS_DATA);
+            outputs.deadlineMoved(); // a thread may be waiting for it
+        }
+    }
+
+    /** Finds the stage of this node, and stops waiting if there has been nobody to wait for during the grace period. */
+    void review(long now) {
+        if (hasData()) {
+            return;
+        }
+        boolean mayGetData =
+                roster.links().stream().anyMatch(link -> link.stage == null || link.stage == Stage.HAS_DATA);
+        enter(mayGetData || isRestored ? Stage.WAITING : surveyed());
+        if (mayGetData || !(isRestored || isNewCluster())) {
+            aloneUntil = Long.MAX_VALUE;
+        } else if (aloneUntil == Long.MAX_VALUE) {
+            aloneUntil = now + grace;
+            outputs.deadlineAt(aloneUntil);
+        } else if (now >= aloneUntil) {
+            complete();
+        }
+    }
+
+    private Stage surveyed() {
+        Set<ReplicaId> present = new HashSet<>();
+        Set<PeerAddress> addresses = new HashSet<>();
+        for (MemberStatus member : members.present()) {
+            if (roster.link(member.id()) == null && !members.isLargeCluster()) {
+                return Stage.WAITING;
+            }
+            present.add(member.id());
+            PeerAddress address = member.address();
+            if (address != null) {
+                addresses.add(address);
+            }
+        }
+        return survey.stage(
+                present::contains, seed -> addresses.contains(new PeerAddress(seed.hostToDial(), seed.port())));
+    }
+
+    /* A seed that refuses connections may be behind a broken proxy, so only the first seed goes on without it. */
+    private boolean isNewCluster() {
+        boolean isFirst = survey.isFirstSeed();
+        Set<Stage> allowed = isFirst ? Set.of(Stage.EMPTY, Stage.SEED_DOWN) : Set.of(Stage.EMPTY);
+        return allowed.contains(stage) && roster.links().stream().allMatch(link -> allowed.contains(link.stage));
+    }
+
+    private void enter(Stage next) {
+        if (stage == next) {
+            return;
+        }
+        stage = next;
+        for (Link link : roster.links()) {
+            if (link.hasAnnounced && link.stage != Stage.HAS_DATA) {
+                link.report(new Status(next, List.of()));
+                if (next == Stage.HAS_DATA) {
+                    link.outbox.digest();
+                }
+                outputs.wake(link);
+            }
+        }
+    }
+
+    long deadline() {
+        return aloneUntil;
+    }
+}

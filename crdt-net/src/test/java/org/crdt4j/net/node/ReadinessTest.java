@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.crdt4j.net.transport.InMemoryNetwork;
+import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.net.transport.Transport;
+import org.crdt4j.replica.InMemoryStorage;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A node has the data after it has caught up with one that has it, or if no process can have any. */
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ReadinessTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /* ten times the wait of a node that founds a cluster; on a slow machine a test only proves less */
+    private static final Duration A_WHILE = Duration.ofMillis(200);
+
+    private static final String SERVICE = "service:7400";
+
+    private final List<GossipNode> nodes = new ArrayList<>();
+    private final Network network = new Network();
+
+    /** The name of the service leads to all listed pods, and attempts to reach a silent one time out. */
+    private static final class Network implements Transport {
+        final Transport wires = new InMemoryNetwork(new Random(1)).transport();
+        final List<PeerAddress> listed = new CopyOnWriteArrayList<>();
+        final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public List<PeerAddress> lookUp(PeerAddress address) {
+            return address.toString().equals(SERVICE) ? List.copyOf(listed) : List.of(address);
+        }
+
+        @Override
+        public Endpoint bind(PeerAddress address) throws IOException {
+            return wires.bind(address);
+        }
+
+        @Override
+        public Connection connect(PeerAddress address, Duration timeout) throws IOException {
+            PeerAddress host = lookUp(address).get(0);
+            if (silent.contains(host.host())) {
+                throw new SocketTimeoutException("connect timed out");
+            }
+            return wires.connect(host, timeout);
+        }
+
+        @Override
+        public void check(PeerAddress address) {}
+    }
+
+    @AfterEach
+    void closeAll() {
+        nodes.forEach(GossipNode::close);
+    }
+
+    private GossipNode start(Replica replica, String... seeds) {
+        GossipNode node = GossipNode.builder(replica)
+                .transport(network)
+                .listen(replica.name(), 7400)
+                .seeds(seeds)
+                .timers(LiveNodes.PATIENT)
+                .interval(Duration.ofMillis(10), Duration.ofMillis(50))
+                .reconnect(Duration.ofMillis(5), Duration.ofMillis(10))
+                .start();
+        nodes.add(node);
+        return node;
+    }
+
+    private GossipNode start(String name, String... seeds) {
+        return start(Replica.builder(name).open(), seeds);
+    }
+
+    private GossipNode pod(String name) {
+        network.listed.add(new PeerAddress(name, 7400));
+        return start(name, SERVICE);
+    }
+
+    private static void assertGetData(GossipNode... waiting) throws InterruptedException {
+        for (GossipNode node : waiting) {
+            assertTrue(node.awaitData(TIMEOUT), node.replica()::name);
+        }
+    }
+
+    @Test
+    void nodeWithoutSeeds_hasTheDataAtOnce() {
+        assertTrue(start("a").hasData());
+    }
+
+    @Test
+    void firstStart_needsNoManualStep() throws InterruptedException {
+        assertGetData(start("a", "b:7400"), start("b", "a:7400"));
+        assertGetData(start("alone", "alone:7400"));
+        GossipNode[] pods = new GossipNode[10];
+        for (int index = 0; index < pods.length; index++) {
+            pods[index] = pod("pod" + index);
+        }
+        assertGetData(pods);
+    }
+
+    @Test
+    void onlyTheFirstSeed_startsWithoutSeedsThatAreDown() throws InterruptedException {
+        String[] seeds = {"a:7400", "b:7400", "c:7400"};
+        GossipNode second = start("b", seeds);
+        assertFalse(second.awaitData(A_WHILE));
+        assertGetData(start("a", seeds), second);
+    }
+
+    @Test
+    void emptyPeers_doNotCountWhileAPodIsSilent() throws InterruptedException {
+        GossipNode old = pod("old");
+        assertGetData(old);
+        old.replica().counter("sold").increment(42);
+        old.links().cut("one");
+        old.links().cut("two");
+        network.silent.add("old");
+        GossipNode one = pod("one");
+        GossipNode two = pod("two");
+        assertTrue(one.awaitPeers(1, TIMEOUT));
+        assertFalse(one.awaitData(A_WHILE));
+        network.silent.clear();
+        assertFalse(two.awaitData(A_WHILE), "a pod that refuses them may have data too");
+        assertFalse(one.hasData());
+
+        old.links().healAll();
+        assertGetData(one, two);
+        assertEquals(42, one.replica().counter("sold").value());
+        assertEquals(42, two.replica().counter("sold").value());
+    }
+
+    @Test
+    void nodeWhoseSeedIsWaiting_waitsTooAndGetsTheDataThroughIt() throws InterruptedException {
+        GossipNode middle = start("middle", "old:7400");
+        GossipNode last = start("last", "middle:7400");
+        last.replica().counter("early").increment();
+        assertTrue(last.awaitPeers(1, TIMEOUT));
+        assertFalse(last.awaitData(A_WHILE));
+        assertFalse(middle.hasData());
+
+        Replica old = Replica.builder("old").open();
+        old.counter("sold").increment(42);
+        start(old).links().cut("last");
+        assertGetData(last);
+        assertEquals(42, last.replica().counter("sold").value());
+    }
+
+    @Test
+    void rollout_losesNothingIfOldPodsStopWhenNewOnesHaveTheData() throws InterruptedException {
+        List<GossipNode> running = List.of(pod("a0"), pod("b0"));
+        assertGetData(running.get(0), running.get(1));
+        Replica first = running.get(0).replica();
+        for (int cart = 0; cart < 2_000; cart++) {
+            first.counter("cart/" + cart).increment();
+        }
+        assertTrue(running.get(1).replica().await(first.version(), TIMEOUT));
+        for (int round = 1; round <= 3; round++) {
+            List<GossipNode> next = List.of(pod("a" + round), pod("b" + round));
+            for (int index = 0; index < 2; index++) {
+                assertGetData(next.get(index));
+                assertEquals(2_000, next.get(index).replica().names().size());
+                running.get(index).close();
+                network.listed.remove(running.get(index).address());
+            }
+            running = next;
+        }
+    }
+
+    @Test
+    void nodeWithStoredData_doesNotWaitForSilentSeeds() throws InterruptedException {
+        InMemoryStorage storage = new InMemoryStorage();
+        network.silent.add("other");
+        try (Replica before = Replica.builder("a").storage(storage).open();
+                GossipNode node = start(before, "other:7400")) {
+            assertFalse(node.awaitData(A_WHILE), "an empty storage is no data");
+            before.counter("sold").increment();
+        }
+        assertGetData(start(Replica.builder("a").storage(storage).open(), "other:7400"));
+    }
+}
