@@ -58,6 +58,13 @@
       <artifactId>HikariCP</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A database that is refused. -->
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/** The rules of this module. */
+@AnalyzeClasses(packages = "org.crdt4j.jdbc", importOptions = ImportOption.DoNotIncludeTests.class)
+final class HouseRulesTest {
+
+    /** An application has only the driver of its own database. */
+    @ArchTest
+    static final ArchRule driversAreOptional = noClasses()
+            .that()
+            .doNotHaveSimpleName("Receiver")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.postgresql..", "org.sqlite..");
+
+    @ArchTest
+    static final ArchRule storesKnowNothingOfTypes = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.crdt4j.spaces", "org.crdt4j.replica..", "org.crdt4j.codec..");
+}
