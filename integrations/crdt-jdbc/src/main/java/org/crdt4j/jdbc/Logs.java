@@ -30,7 +30,7 @@ final class Logs {
     /* A restore raises the epoch above all earlier positions, so their readers start again. */
     private static final String FEED = """
             select generation, pos, tag, space, feed + (select epoch from crdt_store) from crdt_space
-            where feed > 0 and feed > ? - (select epoch from crdt_store) order by feed limit ?
+            where feed <> 0 and feed > ? - (select epoch from crdt_store) order by feed limit ?
             """;
 
     /** After a prefix, this sorts behind all names that start with it. A range has no wildcards to escape, and uses the index. */

@@ -173,7 +173,8 @@ final class PostgresFaultsTest {
         String through = cluster.pgBouncer(url) + "&prepareThreshold=0";
         Store plain = fixtures.pooled(through);
         Heard.on(plain);
-        assertEquals("0", value(url, "select count(*) from pg_stat_activity where query like 'listen %'"));
+        String listening = "select count(*) from pg_stat_activity where query like 'listen %'";
+        await("no connection of the pooler listens", () -> value(url, listening).equals("0"));
         Heard heard = Heard.on(fixtures.closing(JdbcStore.of(source(through), source(url))));
         write(plain.lease(LONG), "s", "a");
         heard.await("changed s");

@@ -68,12 +68,10 @@ final class PostgresTest {
     @Test
     void tables_areCreatedOnce_whenAnotherProcessIsCreatingThem() throws Exception {
         List<Future<JdbcStore>> others = new ArrayList<>();
-        DataSource slow = Intercepted.of(source(url), sql -> {
-            if (sql.equals("commit")) {
-                others.add(inBackground(
-                        () -> fixtures.direct(url + "&options=-c%20default_transaction_isolation=serializable")));
-                awaitBlocked(1);
-            }
+        DataSource slow = Intercepted.beforeCommit(source(url), () -> {
+            others.add(inBackground(
+                    () -> fixtures.direct(url + "&options=-c%20default_transaction_isolation=serializable")));
+            awaitBlocked(1);
         });
         fixtures.closing(JdbcStore.of(slow)).createSchema();
         assertEquals(Set.of(), others.get(0).get().identities());
@@ -195,11 +193,9 @@ final class PostgresTest {
         Store store = fixtures.pooled(url);
         Lease lease = store.lease(LONG);
         List<Changed> first = new ArrayList<>();
-        Store late = fixtures.closing(JdbcStore.of(Intercepted.of(source(url), sql -> {
-            if (sql.equals("commit")) {
-                assertDoesNotThrow(() -> write(lease, "quick", "a"));
-                first.addAll(store.feed(0, 9));
-            }
+        Store late = fixtures.closing(JdbcStore.of(Intercepted.beforeCommit(source(url), () -> {
+            assertDoesNotThrow(() -> write(lease, "quick", "a"));
+            first.addAll(store.feed(0, 9));
         })));
         late.delete("late");
         assertEquals(List.of("quick"), first.stream().map(Changed::space).toList());
@@ -216,13 +212,11 @@ final class PostgresTest {
         Lease lease = store.lease(LONG);
         Head head = write(lease, "s", "a");
         List<Future<Boolean>> writes = new ArrayList<>();
-        fixtures.closing(JdbcStore.of(Intercepted.of(source(url), sql -> {
-                    if (sql.equals("commit")) {
-                        writes.add(inBackground(() -> store.snapshot("s", head, bytes("A"))));
-                        writes.add(inBackground(() -> store.mark("s", 0, "m", null, Map.of("m", bytes("v")))));
-                        writes.add(inBackground(() -> write(lease, "s", "b") != null));
-                        awaitBlocked(3);
-                    }
+        fixtures.closing(JdbcStore.of(Intercepted.beforeCommit(source(url), () -> {
+                    writes.add(inBackground(() -> store.snapshot("s", head, bytes("A"))));
+                    writes.add(inBackground(() -> store.mark("s", 0, "m", null, Map.of("m", bytes("v")))));
+                    writes.add(inBackground(() -> write(lease, "s", "b") != null));
+                    awaitBlocked(3);
                 })))
                 .delete("s");
         for (Future<Boolean> each : writes) {

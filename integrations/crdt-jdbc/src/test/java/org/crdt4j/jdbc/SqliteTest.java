@@ -22,12 +22,16 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
@@ -39,6 +43,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteDataSource;
 
 final class SqliteTest {
@@ -149,6 +154,32 @@ final class SqliteTest {
         source.setMaxPageCount(5000);
         lease.append(batch);
         assertEquals(List.of("a", "b"), changes(store, "s"));
+    }
+
+    @Test
+    void lastPages_costNoMoreThanFirstOnes() throws Exception {
+        Store store = fixtures.closing(JdbcStore.file(directory.resolve("db")));
+        List<Change> changes = List.of(new Change("", bytes("x")));
+        store.lease(LONG)
+                .append(IntStream.range(1000, 2000)
+                        .mapToObj(n -> new Append("s" + n, 0, changes, Map.of("m", bytes("v"))))
+                        .toList());
+        long position = store.feed(0, 1000).get(990).position();
+        Connection connection = fixtures.closing(DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("db")));
+        Session session = fixtures.closing(new Session(connection));
+        assertEquals(5, Logs.list(session, "", "", 5).size());
+        AtomicInteger steps = new AtomicInteger();
+        ProgressHandler.setHandler(connection, 1, new ProgressHandler() {
+            @Override
+            protected int progress() {
+                steps.incrementAndGet();
+                return 0;
+            }
+        });
+        assertEquals(5, Logs.feed(session, position, 5).size());
+        assertEquals(5, Logs.list(session, "s", "s1990", 5).size());
+        assertEquals(5, Logs.marksNamed(session, "m", "s1990", 5).size());
+        assertTrue(steps.get() < 500, steps + " steps of SQLite");
     }
 
     @Test

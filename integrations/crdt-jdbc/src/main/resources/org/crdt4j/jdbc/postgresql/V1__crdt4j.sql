@@ -34,7 +34,7 @@ create table crdt_space (
     dirty boolean not null default false
 ) with (fillfactor = 80);
 
-create index crdt_space_feed on crdt_space (feed) where feed > 0;
+create index crdt_space_feed on crdt_space (feed) where feed <> 0;
 
 create index crdt_space_dirty on crdt_space (feed) where dirty;
 
