@@ -67,6 +67,7 @@ final class HouseRulesTest {
             Map.entry("compaction", 9),
             Map.entry("expiry", 9),
             Map.entry("identity", 9),
+            Map.entry("past", 9),
             Map.entry("repair", 9),
             Map.entry("upload", 9),
             Map.entry("rights", 9));

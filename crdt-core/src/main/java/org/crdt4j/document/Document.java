@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.annotation.InternalApi;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -228,6 +230,26 @@ public final class Document
         return reduceKey(
                 new Field(name, Kind.DOCUMENT),
                 field -> field.update(inside -> ((Document) inside).removeAt(below, kinds)));
+    }
+
+    /**
+     * Returns the live object of a field, for reading until the next change.
+     *
+     * @return the object; empty if the field is absent
+     */
+    @InternalApi
+    public Optional<CausalCrdt<?, ?>> field(Field field) {
+        return readKey(field, FieldObject::live);
+    }
+
+    /**
+     * Changes the live object of a field of any kind, and creates it if it is absent.
+     *
+     * @return one delta of all changes
+     */
+    @InternalApi
+    public Causal<DotMap<Field, KeyStore<FieldStore>>> updateField(Field field, Consumer<CausalCrdt<?, ?>> mutators) {
+        return updateKey(field, object -> object.update(mutators));
     }
 
     /* callers pass the kind that belongs to the type they expect */

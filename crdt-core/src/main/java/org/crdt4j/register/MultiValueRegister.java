@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.JoinScope;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -74,6 +78,25 @@ public final class MultiValueRegister<V> extends CausalCrdt<DotFun<V>, ValueChan
         replicaContext().admit(Objects.requireNonNull(value, "value"));
         Dot dot = replicaContext().nextDot();
         return supersede(DotFun.of(dot, value), dot);
+    }
+
+    /**
+     * Replaces all values seen here by several, as if they had been assigned concurrently.
+     *
+     * @return the delta
+     */
+    @InternalApi
+    public Causal<DotFun<V>> assignAll(Set<V> values) {
+        values.forEach(replicaContext()::admit);
+        DotFun<V> before = store();
+        DotFun<V> after = DotFun.empty();
+        for (V value : values) {
+            DotFun<V> one = DotFun.of(replicaContext().nextDot(), value);
+            after = after.join(one, new JoinScope(DotCover.NONE, DotCover.NONE, null));
+        }
+        Causal<DotFun<V>> delta = commit(after, after, CausalContext.of(before).join(CausalContext.of(after)));
+        report(change(before, after));
+        return delta;
     }
 
     /**

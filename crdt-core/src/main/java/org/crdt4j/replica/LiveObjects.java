@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.past.Traces;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -216,6 +218,23 @@ final class LiveObjects implements ObjectAccess {
         List<ObjectImage<?, ?, ?>> known =
                 first == null ? before.replicaLock.reading(() -> before.listeners.images(interest)) : List.of();
         return replicaLock.changing(() -> listeners.goOn(interest, known, first, listener));
+    }
+
+    /** Returns the states of all readable objects of the application. */
+    List<ObjectImage<?, ?, ?>> images() {
+        return replicaLock.reading(() -> listeners.images(new Listeners.Interest("", null)));
+    }
+
+    /** Removes what the objects keep of content that is no longer visible. */
+    void removeTraces() {
+        replicaLock.changing(() -> {
+            for (ObjectEntry<?, ?, ?> entry : objects.startingWith("").toList()) {
+                if (entry instanceof DottedEntry<?, ?, ?> dotted) {
+                    Traces.remove(dotted, updates);
+                }
+            }
+            return finishUpdate();
+        });
     }
 
     @Override

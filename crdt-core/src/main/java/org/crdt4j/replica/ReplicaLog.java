@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.past.Restoring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +27,8 @@ import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ReplicaLock;
 
 /**
- * What crdt-spaces needs to keep the changes of a replica in a shared log, and to take them from clients that it does not trust. The replica
- * must have no storage. Thread-safe.
+ * What crdt-spaces needs to keep the changes of a replica in a shared log, to take them from clients that it does not trust, and to go back in
+ * that log. The replica must have no storage. Thread-safe.
  */
 @InternalApi
 public final class ReplicaLog {
@@ -33,6 +36,7 @@ public final class ReplicaLog {
     private static final int JOINED_BYTES = 1 << 20;
     private static final int LEAST_PART_BYTES = 1 << 10;
 
+    private final Replica replica;
     private final ReplicaState state;
     private final ReplicaLock lock;
     private final UnreadableObjects unreadable;
@@ -40,11 +44,13 @@ public final class ReplicaLog {
     private final Uploads uploads;
 
     ReplicaLog(
+            Replica replica,
             ReplicaState state,
             ReplicaLock lock,
             UnreadableObjects unreadable,
             Function<byte[], Reaction> reception,
             Uploads uploads) {
+        this.replica = replica;
         this.state = state;
         this.lock = lock;
         this.unreadable = unreadable;
@@ -200,5 +206,66 @@ public final class ReplicaLog {
             state.counters().refused(refusal);
             throw refusal;
         }
+    }
+
+    /**
+     * Returns the reports that lead from the objects here to those of an earlier or later replica of the same log, sorted by name.
+     *
+     * @throws CrdtException if one of them has an object that cannot be read
+     */
+    public List<ObjectChange<?>> changesUntil(Replica other) {
+        List<ObjectChange<?>> changes = new ArrayList<>();
+        VersionVector version = other.version();
+        ObjectImage.differing(images(replica, any -> true), images(other, any -> true))
+                .forEach((was, is) -> was.changesUntil(is)
+                        .forEach(change -> changes.add(new ObjectChange<>(was.name(), change, false, version))));
+        return changes;
+    }
+
+    private static List<ObjectImage<?, ?, ?>> images(Replica replica, Predicate<String> names) {
+        for (Refusal unreadable : replica.unreadable()) {
+            if (names.test(unreadable.object())) {
+                throw unreadable.reason();
+            }
+        }
+        return replica.objects.images().stream()
+                .filter(image -> names.test(image.name()))
+                .toList();
+    }
+
+    /**
+     * Gives objects the values that they have at an earlier replica of the same log, as one event. If it throws, nothing is changed.
+     *
+     * @param names selects the objects
+     * @throws UnsupportedOperationException if some differ whose types have no way back; the message names them
+     * @throws CrdtException if one cannot be read
+     */
+    public void restore(Replica earlier, Predicate<String> names) {
+        List<ObjectImage<?, ?, ?>> wanted = images(earlier, names);
+        replica.update(tx -> {
+            List<String> impossible = new ArrayList<>();
+            ObjectImage.differing(images(replica, names), wanted).forEach((is, was) -> {
+                try {
+                    Crdt<?, ?> then = was.live();
+                    if (!tx.object(is.name(), is.type()).read(Crdt::value).equals(then.value())) {
+                        tx.object(is.name(), is.type()).update(live -> Restoring.restore(live, then));
+                    }
+                } catch (Restoring.Impossible noWayBack) {
+                    impossible.add("'" + is.name() + "' (" + is.type().name() + ")");
+                }
+            });
+            if (!impossible.isEmpty()) {
+                throw new UnsupportedOperationException("nothing was restored, since these objects have changed and their"
+                        + " types cannot go back: " + String.join(", ", impossible) + ". Leave them out by name");
+            }
+        });
+    }
+
+    /**
+     * Removes, by events, what objects keep of content that is no longer visible: tombstones with keys and elements, overruled writes, and the
+     * marks of removed text. An older write that arrives afterwards is no longer overruled by these tombstones.
+     */
+    public void removeTraces() {
+        replica.objects.removeTraces();
     }
 }

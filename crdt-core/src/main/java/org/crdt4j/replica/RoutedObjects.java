@@ -66,6 +66,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      */
     protected abstract void checkTogether(String object, String other);
 
+    /** Called before each change, so that a view can refuse it. */
+    protected void checkChangeable() {}
+
     /**
      * Moves listeners to another replica. They first receive the calls that are still queued at the previous one, and then the difference between the two, including the loss of changes that the
      * replacement lacks. A listener that began with the value receives the value again instead.
@@ -113,6 +116,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     public void update(String object, Consumer<? super Transaction> changes) {
         ObjectNames.check(object);
         Objects.requireNonNull(changes, "changes");
+        checkChangeable();
         use(object, replica -> {
             replica.objects.update(tx -> run(object, changes, tx), other -> checkTogether(object, other));
             return true;
@@ -315,6 +319,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         }
 
         private void change(String object, CrdtType<?, ?, ?> type, Consumer<LiveObjects> change) {
+            checkChangeable();
             use(object, replica -> {
                 change.accept(of(replica, type));
                 return true;
@@ -333,6 +338,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         /* each round uses the replica that has the counter then */
         @Override
         public boolean requestRights(String counter, long amount, Duration timeout) throws InterruptedException {
+            checkChangeable();
             RightsRequests.Search search = new RightsRequests.Search(counter, amount, timeout);
             while (!search.isOver()) {
                 if (timeout.compareTo(Duration.ZERO) > 0) {

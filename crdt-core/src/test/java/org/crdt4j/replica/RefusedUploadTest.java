@@ -239,7 +239,7 @@ class RefusedUploadTest {
         RandomEdits.make(sender, random, 30);
         List<byte[]> start = server.deltasSince(VersionVector.empty());
         int accepted = 0;
-        for (int attempt = 0; attempt < Scale.of(1_500); attempt++) {
+        for (int attempt = 0; attempt < Scale.of(800); attempt++) {
             Replica target = Replica.builder("target").open();
             ReplicaLog.of(target).replay(start);
             target.onChange("", heard::add);

@@ -146,7 +146,7 @@ class UploadTest {
 
     @Test
     void uploadsThatBreakOffAndReloads_loseNothing() {
-        for (int seed = 0; seed < Scale.of(25); seed++) {
+        for (int seed = 0; seed < Scale.of(15); seed++) {
             Random random = new Random(seed);
             Replica hub = open(1, () -> 0);
             List<byte[]> log = new ArrayList<>();

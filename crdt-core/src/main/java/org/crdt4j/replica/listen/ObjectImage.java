@@ -68,11 +68,37 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
     /** Passes on the changes that lead from some objects to others, in the order of their names. A missing object is empty. */
     static void forEachChange(
             List<ObjectImage<?, ?, ?>> before, List<ObjectImage<?, ?, ?>> after, BiConsumer<String, Object> action) {
+        paired(before, after)
+                .forEach((was, is) -> was.changesUntil(is).forEach(change -> action.accept(was.name, change)));
+    }
+
+    /**
+     * Pairs the objects of two versions of one history that reflect different events, in the order of their names. A missing object is empty.
+     *
+     * @return for each object of the first version, that of the second
+     */
+    public static Map<ObjectImage<?, ?, ?>, ObjectImage<?, ?, ?>> differing(
+            List<ObjectImage<?, ?, ?>> before, List<ObjectImage<?, ?, ?>> after) {
+        Map<ObjectImage<?, ?, ?>, ObjectImage<?, ?, ?>> pairs = paired(before, after);
+        pairs.entrySet().removeIf(pair -> pair.getKey().clock.equals(pair.getValue().clock));
+        return pairs;
+    }
+
+    private static Map<ObjectImage<?, ?, ?>, ObjectImage<?, ?, ?>> paired(
+            List<ObjectImage<?, ?, ?>> before, List<ObjectImage<?, ?, ?>> after) {
         Map<ObjectImage<?, ?, ?>, ObjectImage<?, ?, ?>> next = new TreeMap<>(BY_OBJECT);
         before.forEach(image -> next.put(image, image.empty()));
         after.forEach(
                 image -> next.put(next.containsKey(image) ? image : image.empty(), image)); // keeps an existing key
-        next.forEach((was, is) -> was.changesUntil(is).forEach(change -> action.accept(was.name, change)));
+        return next;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public CrdtType<T, D, C> type() {
+        return type;
     }
 
     /* the image at a replica that lacks the object */
@@ -83,7 +109,7 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
 
     /** Returns the changes that lead to another image of the same type; usually there is at most one. */
     @SuppressWarnings("unchecked") // the type is the same
-    private List<?> changesUntil(ObjectImage<?, ?, ?> other) {
+    public List<?> changesUntil(ObjectImage<?, ?, ?> other) {
         ObjectImage<T, D, C> after = (ObjectImage<T, D, C>) other;
         if (unexpired != null && after.unexpired != null) {
             return Backlog.difference(unexpired, after.unexpired);
@@ -101,7 +127,8 @@ public final class ObjectImage<T extends Crdt<D, C>, D extends Delta<D>, C> {
         }
     }
 
-    private T live() {
+    /** Returns a new live object with this state. */
+    public T live() {
         T live = type.create(contexts.get());
         live.join(state);
         return live;

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.past;
+
+import org.crdt4j.set.AddWinsSet;
+import java.util.function.BiConsumer;
+import java.math.BigInteger;
+import java.util.function.Consumer;
+import org.crdt4j.counter.CounterMap;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.flag.DisableWinsFlag;
+import org.crdt4j.document.Document;
+import org.crdt4j.sequence.EarlierVersions;
+import org.crdt4j.flag.EnableWinsFlag;
+import java.util.HashMap;
+import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.set.LastWriterWinsSet;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.sequence.MovableList;
+import org.crdt4j.map.MultiMap;
+import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.op.OperationObject;
+import java.util.Optional;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.set.RemoveWinsSet;
+import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.crdt.Restorable;
+import org.crdt4j.sequence.RichText;
+import org.crdt4j.sequence.Sequence;
+import java.util.Set;
+import org.crdt4j.sequence.Text;
+import org.crdt4j.document.Field;
+
+/** Takes an object back to an earlier value by its own mutators. Changes only what differs, so concurrent changes of the rest stay. */
+public final class Restoring {
+
+    private static final Map<Class<?>, BiConsumer<Object, Object>> BY_CLASS = new HashMap<>();
+
+    static {
+        Restoring.<AddWinsSet<Object>>put(AddWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<RemoveWinsSet<Object>>put(RemoveWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<LastWriterWinsSet<Object>>put(LastWriterWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<EnableWinsFlag>put(EnableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
+        Restoring.<DisableWinsFlag>put(DisableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
+        Restoring.<LastWriterWinsRegister<Object>>put(LastWriterWinsRegister.class, (register, then) -> then.value().ifPresentOrElse(register::assign, register::clear));
+        Restoring.<MultiValueRegister<Object>>put(MultiValueRegister.class, (register, then) -> register.assignAll(then.value()));
+        Restoring.<PnCounter>put(PnCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
+        Restoring.<ResettableCounter>put(ResettableCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
+        put(LastWriterWinsMap.class, Restoring::map);
+        put(MultiMap.class, Restoring::multiMap);
+        put(CounterMap.class, Restoring::counterMap);
+        put(ObservedRemoveMap.class, Restoring::children);
+        put(Document.class, Restoring::fields);
+        Restoring.<Text>put(Text.class, EarlierVersions::restore);
+        Restoring.<RichText>put(RichText.class, EarlierVersions::restore);
+        Restoring.<Sequence<Object>>put(Sequence.class, EarlierVersions::restore);
+        Restoring.<MovableList<Object>>put(MovableList.class, EarlierVersions::restore);
+    }
+
+    /** Says that an object, or one inside it, differs and has no way back. */
+    public static final class Impossible extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+    }
+
+    private Restoring() {}
+
+    @SuppressWarnings("unchecked") // it is only called with objects of that class
+    private static <T> void put(Class<? super T> kind, BiConsumer<T, T> restoring) {
+        BY_CLASS.put(kind, (BiConsumer<Object, Object>) restoring);
+    }
+
+    /**
+     * Gives an object the value of another one of its type.
+     *
+     * @throws Impossible if that is not possible; the object may be changed in part
+     */
+    @SuppressWarnings("unchecked") // both are of one type
+    public static void restore(Crdt<?, ?> live, Crdt<?, ?> earlier) {
+        if (live.value().equals(earlier.value())) {
+            return;
+        }
+        BiConsumer<Object, Object> builtin = BY_CLASS.get(live.getClass());
+        if (builtin != null) {
+            builtin.accept(live, earlier);
+        } else if (live instanceof Restorable<?> own) {
+            ((Restorable<Object>) own).restore(earlier);
+        } else if (live instanceof OperationObject<?, ?, ?, ?> object
+                && object.object() instanceof Restorable.ByOperations<?, ?> own) {
+            ((Restorable.ByOperations<Object, Object>) own)
+                    .restore(
+                            ((OperationObject<?, ?, ?, ?>) earlier).object(),
+                            operation -> ((OperationObject<?, Object, ?, ?>) object).update(same -> operation));
+        } else {
+            throw new Impossible();
+        }
+    }
+
+    private static long distance(BigInteger from, BigInteger to) {
+        return to.subtract(from).longValueExact();
+    }
+
+    private static void choose(boolean isFirst, Runnable first, Runnable second) {
+        (isFirst ? first : second).run();
+    }
+
+    private static <E> void elements(Set<E> now, Set<E> then, Consumer<E> add, Consumer<E> remove) {
+        lacking(then, now).forEach(remove);
+        lacking(now, then).forEach(add);
+    }
+
+    /* returns a copy, so that the sets can be changed meanwhile */
+    private static <E> List<E> lacking(Set<E> set, Set<E> wanted) {
+        return wanted.stream().filter(element -> !set.contains(element)).toList();
+    }
+
+    private static void map(LastWriterWinsMap<Object, Object> map, LastWriterWinsMap<Object, Object> earlier) {
+        Map<Object, Object> now = map.value();
+        lacking(earlier.value().keySet(), now.keySet()).forEach(map::remove);
+        earlier.value().forEach((key, value) -> {
+            if (!value.equals(now.get(key))) {
+                map.put(key, value);
+            }
+        });
+    }
+
+    private static void multiMap(MultiMap<Object, Object> map, MultiMap<Object, Object> earlier) {
+        Map<Object, Set<Object>> now = map.value();
+        lacking(earlier.keys(), now.keySet()).forEach(map::removeAll);
+        earlier.value()
+                .forEach((key, values) -> elements(
+                        now.getOrDefault(key, Set.of()), values, value -> map.put(key, value), value -> map.remove(key, value)));
+    }
+
+    private static void counterMap(CounterMap<Object> map, CounterMap<Object> earlier) {
+        Map<Object, BigInteger> now = map.value();
+        lacking(earlier.keys(), now.keySet()).forEach(map::remove);
+        earlier.value().forEach((key, count) -> {
+            if (!count.equals(now.get(key))) {
+                map.increment(key, distance(map.bigValue(key), count));
+            }
+        });
+    }
+
+    private static void children(ObservedRemoveMap<Object, ?, ?, ?> map, ObservedRemoveMap<Object, ?, ?, ?> earlier) {
+        lacking(earlier.keys(), map.keys()).forEach(map::remove);
+        for (Object key : earlier.keys()) {
+            Crdt<?, ?> then = earlier.<Crdt<?, ?>>read(key, child -> child).orElseThrow();
+            if (!map.read(key, Crdt::value).equals(Optional.of(then.value()))) {
+                map.update(key, child -> restore(child, then));
+            }
+        }
+    }
+
+    private static void fields(Document document, Document earlier) {
+        lacking(earlier.keys(), document.keys()).forEach(field -> document.at(field.name()).removeOnly(field.kind()));
+        for (Field field : earlier.keys()) {
+            Crdt<?, ?> then = earlier.field(field).orElseThrow();
+            if (!document.field(field).map(Crdt::value).equals(Optional.of(then.value()))) {
+                document.updateField(field, child -> restore(child, then));
+            }
+        }
+    }
+}
