@@ -64,7 +64,7 @@ public final class ReplicaLog {
     }
 
     /**
-     * Joins each run of consecutive pushes of one origin into one push. Takes no lock, and uses only the codec and the types of the replica.
+     * Joins consecutive pushes of one origin on the same few objects into one push. Takes no lock, and uses only the codec and the types of the replica.
      *
      * @param messages any messages; no peer may depend on a part of a run
      * @return messages with the same effect, without the states in between

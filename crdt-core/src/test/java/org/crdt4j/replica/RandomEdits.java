@@ -43,6 +43,13 @@ final class RandomEdits {
         }
     }
 
+    /** Makes some changes, each by itself. */
+    static void makeSingly(ReplicaObjects objects, Random random, int count) {
+        for (int left = count; left > 0; left--) {
+            one(objects, random);
+        }
+    }
+
     private static void one(ReplicaObjects objects, Random random) {
         String key = "k" + random.nextInt(12);
         String word = "w" + random.nextInt(40);

@@ -89,9 +89,9 @@ class UploadTest {
             writer.onPush(pushes::add);
             Random random = new Random(seed);
             for (int round = 0; round < 5; round++) {
+                writer.update(tx -> RandomEdits.makeSingly(tx, random, 20 * random.nextInt(10)));
                 RandomEdits.make(writer, random, 40);
                 List<byte[]> joined = ReplicaLog.of(writer).join(pushes);
-                assertEquals(1, joined.size(), "seed " + seed);
                 assertEquals(
                         ReplicaLog.of(reader).objectsIn(pushes),
                         ReplicaLog.of(reader).objectsIn(joined));
@@ -103,6 +103,24 @@ class UploadTest {
                 reader.checkInvariants();
             }
         }
+    }
+
+    @Test
+    void join_makesOnePushOfAnEditorsChanges_andNoGroupsOfUnrelatedObjects() {
+        List<byte[]> pushes = new ArrayList<>();
+        client.onPush(pushes::add);
+        for (int key = 0; key < 50; key++) {
+            client.text("text").append("a");
+            client.counter("keys").increment();
+        }
+        assertEquals(1, ReplicaLog.of(client).join(pushes).size());
+
+        pushes.clear();
+        for (int object = 0; object < 50; object++) {
+            client.counter("n" + object).increment();
+            client.counter("n" + object).increment();
+        }
+        assertEquals(50, ReplicaLog.of(client).join(pushes).size());
     }
 
     @Test

@@ -234,6 +234,18 @@ public final class RowBatch {
         return state.history().atomic().isEmpty()
                 ? null
                 : new Message.AtomicGroups(
-                        state.received().shorten(request.since(), request.since()), AtomicEvents.spanning(events));
+                        state.received().shorten(request.since(), request.since()), AtomicEvents.spanning(eventsOnPresentObjects()));
+    }
+
+    /* the name of a dropped object must not live on in messages and snapshots */
+    private List<AtomicEvents.Event> eventsOnPresentObjects() {
+        List<AtomicEvents.Event> present = new ArrayList<>(events.size());
+        for (AtomicEvents.Event event : events) {
+            List<String> names = event.names().stream()
+                    .filter(name -> state.objects().get(name) != null)
+                    .toList();
+            present.add(names.size() == event.names().size() ? event : new AtomicEvents.Event(event.origin(), event.last(), names));
+        }
+        return present;
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
@@ -20,6 +21,11 @@ public final class PushJoin {
 
     /* what a message needs for each part besides its name, type and content */
     private static final int PART_BYTES = 48;
+
+    /* A receiver remembers the objects of each push as a group that has to travel together. So pushes on different objects are only joined if
+     * these are few and change repeatedly, as in an editor. Otherwise a busy replica would leave a new group with every commit. */
+    private static final int FEW_OBJECTS = 4;
+    private static final int MANY_PUSHES = 16;
 
     private final Codec codec;
     private final KnownTypes types;
@@ -61,30 +67,38 @@ public final class PushJoin {
     }
 
     /**
-     * Joins each run of pushes.
+     * Joins the pushes of each run, as far as that pays.
      *
      * @param maxBytes the size from which a run ends
      * @return pushes with the same effect, in the same order
      */
     public List<Message.AnyPush> join(List<Message.AnyPush> pushes, int maxBytes) {
         List<Message.AnyPush> joined = new ArrayList<>();
-        Run run = new Run();
-        for (Message.AnyPush push : pushes) {
-            if (!run.pushes.isEmpty() && (!run.goesOnWith(push) || run.bytes + sizeOf(push) > maxBytes)) {
-                joined.addAll(run.joined());
-                run = new Run();
+        for (Run run : runs(pushes, (open, push) -> open.goesOnWith(push) && open.bytes + sizeOf(push) <= maxBytes)) {
+            boolean isOneGroup = run.byName.size() <= FEW_OBJECTS && run.pushes.size() >= MANY_PUSHES;
+            for (Run part : isOneGroup ? List.of(run) : runs(run.pushes, Run::hasObjectsOf)) {
+                joined.addAll(part.joined());
             }
-            run.add(push);
         }
-        joined.addAll(run.joined());
         return joined;
+    }
+
+    private List<Run> runs(List<Message.AnyPush> pushes, BiPredicate<Run, Message.AnyPush> goesOn) {
+        List<Run> runs = new ArrayList<>();
+        for (Message.AnyPush push : pushes) {
+            if (runs.isEmpty() || !goesOn.test(runs.get(runs.size() - 1), push)) {
+                runs.add(new Run());
+            }
+            runs.get(runs.size() - 1).add(push);
+        }
+        return runs;
     }
 
     /** Consecutive pushes of one origin. */
     private final class Run {
 
         final List<Message.AnyPush> pushes = new ArrayList<>();
-        private final Map<String, List<Message.Part>> byName = new LinkedHashMap<>();
+        final Map<String, List<Message.Part>> byName = new LinkedHashMap<>();
         long bytes;
 
         /* a stamp is about one push, and a push has one part for each name */
@@ -95,6 +109,10 @@ public final class PushJoin {
                     && Stamps.tagOf(push) == Stamps.UNKNOWN
                     && Stamps.tagOf(before) == Stamps.UNKNOWN
                     && push.parts().stream().allMatch(part -> hasSameType(part.row()));
+        }
+
+        boolean hasObjectsOf(Message.AnyPush push) {
+            return push.parts().stream().allMatch(part -> byName.containsKey(part.row().name()));
         }
 
         private boolean hasSameType(Message.Row row) {
