@@ -9,6 +9,7 @@ module org.crdt4j.spaces {
     requires static jakarta.websocket.client;
 
     exports org.crdt4j.spaces;
+    exports org.crdt4j.spaces.history;
     exports org.crdt4j.spaces.servlet;
     exports org.crdt4j.spaces.socket;
     exports org.crdt4j.spaces.store;

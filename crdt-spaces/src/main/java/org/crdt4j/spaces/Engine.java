@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.history.Archive;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ final class Engine {
     final Writer writer;
     final Reader reader;
     final Snapshots snapshots;
+    final Archive archive;
     final Upkeep upkeep;
     final Givers givers;
 
@@ -49,6 +51,7 @@ final class Engine {
         writer = new Writer(this, settings.lease());
         reader = new Reader(this);
         snapshots = new Snapshots(this);
+        archive = new Archive(new HistoryHost(this), settings.history());
         upkeep = new Upkeep(this);
         givers = new Givers(this);
     }

@@ -34,7 +34,10 @@ final class Reading {
      * @throws CorruptDataException if an entry cannot be unpacked
      */
     Reading(Store store, String space, long after) {
-        Store.Log log = store.read(space, after);
+        this(store.read(space, after), space, after);
+    }
+
+    Reading(Store.Log log, String space, long after) {
         head = log.head();
         changes = log.entries().size();
         Store.Snapshot snapshot = log.snapshot();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.jspecify.annotations.Nullable;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ record Settings(
         Duration upkeep,
         Duration patience,
         Consumer<? super LostChangesException> onLost,
+        @Nullable Duration history,
         Codec codec,
         List<Consumer<ReplicaBuilder>> configurations) {
 

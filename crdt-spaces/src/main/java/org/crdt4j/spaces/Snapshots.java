@@ -36,7 +36,7 @@ final class Snapshots {
         long bytes = whole.snapshotBytes + whole.changeBytes;
         if (Footprint.isWorthASnapshot(whole)) {
             List<byte[]> state = stateOf(space, whole);
-            if (engine.store.snapshot(space, whole.head, Entries.pack(state))) {
+            if (engine.archive.snapshot(engine.store, space, whole.head, Entries.pack(state))) {
                 engine.monitor.snapshots.increment();
             }
             bytes = Replay.size(state);
@@ -47,7 +47,7 @@ final class Snapshots {
     }
 
     /* The log is deleted afterwards, so the state is read back first. */
-    private List<byte[]> stateOf(String space, Reading whole) {
+    List<byte[]> stateOf(String space, Reading whole) {
         List<byte[]> state = new ArrayList<>();
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.history.SpaceHistory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -141,6 +142,11 @@ public final class Space extends RoutedObjects {
         Objects.requireNonNull(timeout, "timeout");
         Caller.checkOutside("waiting");
         return TokenWait.begin(engine, name, token, timeout);
+    }
+
+    /** {@return who has changed this space, its earlier versions, and the way back to one} See {@link SpacesBuilder#keepHistory()}. */
+    public SpaceHistory history() {
+        return engine.archive.of(name);
     }
 
     /** {@return what the replica of this space has counted since it was loaded} */

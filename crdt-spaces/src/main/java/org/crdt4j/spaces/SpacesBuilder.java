@@ -3,6 +3,7 @@ package org.crdt4j.spaces;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ public final class SpacesBuilder {
     private Duration lease = Duration.ofSeconds(30);
     private Duration poll = Duration.ofSeconds(1);
     private Duration patience = Duration.ofSeconds(30);
+    private @Nullable Duration history;
     private Consumer<? super LostChangesException> onLost = lost -> Monitor.LOGGER.log(Level.ERROR, lost.getMessage());
 
     /* set by tests */
@@ -126,6 +128,21 @@ public final class SpacesBuilder {
         return this;
     }
 
+    /** Keeps the {@linkplain Space#history history} of all spaces for ever. Every process that uses the store needs this setting. */
+    public SpacesBuilder keepHistory() {
+        return keepHistory(ChronoUnit.FOREVER.getDuration());
+    }
+
+    /**
+     * Keeps the {@linkplain Space#history history} of all spaces for at least some time, and named versions for ever. Older revisions are
+     * dropped while a space is being written.
+     */
+    public SpacesBuilder keepHistory(Duration time) {
+        positive(time, "keepHistory");
+        history = time;
+        return this;
+    }
+
     /* a decade stands for no limit, and still fits into nanoseconds */
     private static Duration positive(Duration time, String what) {
         if (Objects.requireNonNull(time, what).compareTo(Duration.ofMillis(1)) < 0) {
@@ -146,7 +163,7 @@ public final class SpacesBuilder {
             throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
         }
         Settings settings = new Settings(
-                name, memory, idle, lease, poll, upkeep, patience, onLost, codec, List.copyOf(configurations));
+                name, memory, idle, lease, poll, upkeep, patience, onLost, history, codec, List.copyOf(configurations));
         Engine engine = null;
         try {
             engine = new Engine(settings, given);

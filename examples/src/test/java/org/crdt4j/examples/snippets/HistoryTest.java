@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets;
+
+import java.util.List;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.spaces.history.PastSpace;
+import org.crdt4j.spaces.history.Revision;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.history.SpaceHistory;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.Test;
+import org.crdt4j.crdt.TextChange;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.crdt4j.jdbc.JdbcStore;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The code of docs/history.md, on SQLite. */
+final class HistoryTest {
+
+    @Test
+    void namedVersion_isComparedRestoredAndErased(@TempDir Path directory) {
+        Store store = JdbcStore.file(directory.resolve("plans.db"));
+        // snippet: history-open
+        Spaces spaces = Spaces.builder("ann").store(store).keepHistory().open();
+        Space plan = spaces.space("plan/2026");
+        SpaceHistory history = plan.history();
+        // end
+        try (spaces) {
+            history.label("empty");
+            // snippet: history-versions
+            plan.text("title").append("Open a shop");
+            history.label("approved");
+            plan.text("title").append(" on Mars");
+
+            PastSpace approved = history.at("approved");
+            String title = approved.text("title").toString(); // Open a shop
+            List<ObjectChange<?>> since = approved.changesUntil(history.latest());
+            // end
+            assertEquals("Open a shop", title);
+            assertEquals(new TextChange(List.of(new TextChange.Splice(11, 0, " on Mars"))), since.get(0).change());
+
+            // snippet: history-restore
+            history.restore(approved); // all objects
+            history.restore(approved, name -> name.startsWith("title")); // or some
+            // end
+            assertEquals("Open a shop", plan.text("title").toString());
+
+            // snippet: history-revisions
+            List<Revision> page = history.revisions(50); // the newest first
+            for (Revision revision : page) {
+                System.out.println(revision.author() + " changed " + revision.objects());
+            }
+            List<Revision> older = history.revisionsBefore(page.get(page.size() - 1).number(), 50);
+            // end
+            assertEquals(List.of(3L, 2L, 1L), page.stream().map(Revision::number).toList());
+            assertEquals(List.of(), older);
+
+            history.erase();
+            assertEquals(List.of(), history.revisions(50));
+            assertEquals(List.of(), store.read("plan/2026", 0).entries());
+            assertEquals("Open a shop", history.latest().text("title").toString());
+        }
+    }
+}
