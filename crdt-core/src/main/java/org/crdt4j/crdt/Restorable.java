@@ -3,6 +3,7 @@ package org.crdt4j.crdt;
 
 import java.util.function.Consumer;
 import org.crdt4j.annotation.InternalApi;
+
 /**
  * A live object that can go back to an earlier value by new changes, which merge with concurrent ones. The built-in types do not need it.
  *

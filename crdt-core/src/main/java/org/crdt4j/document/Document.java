@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.annotation.InternalApi;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -14,8 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.MapChange;
 import org.crdt4j.crdt.ReplicaContext;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.register;
 
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.DotCover;
-import org.crdt4j.annotation.InternalApi;
-import org.crdt4j.causality.JoinScope;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.JoinScope;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.store.DottedEntry;
-import org.crdt4j.replica.past.Traces;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +11,9 @@ import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.past.Traces;
 import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.Visibility;

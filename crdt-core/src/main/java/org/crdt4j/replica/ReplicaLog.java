@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.crdt.Crdt;
-import org.crdt4j.replica.listen.ObjectImage;
-import org.crdt4j.replica.past.Restoring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,9 +12,12 @@ import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
@@ -255,8 +255,9 @@ public final class ReplicaLog {
                 }
             });
             if (!impossible.isEmpty()) {
-                throw new UnsupportedOperationException("nothing was restored, since these objects have changed and their"
-                        + " types cannot go back: " + String.join(", ", impossible) + ". Leave them out by name");
+                throw new UnsupportedOperationException(
+                        "nothing was restored, since these objects have changed and their" + " types cannot go back: "
+                                + String.join(", ", impossible) + ". Leave them out by name");
             }
         });
     }

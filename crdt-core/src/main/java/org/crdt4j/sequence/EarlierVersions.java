@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.crdt4j.causality.CausalContext;
-import java.util.stream.Collectors;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import org.crdt4j.causality.HybridClock;
-import java.time.Instant;
-import org.crdt4j.annotation.InternalApi;
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.causality.MutableCausalContext;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import org.crdt4j.crdt.ReplicaContext;
-import org.crdt4j.causality.ReplicaId;
 import java.util.Set;
-import org.crdt4j.crdt.TextChange;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.HybridClock;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.TextChange;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Takes texts and lists back to an earlier version by ordinary edits. Elements that both versions have are not touched, so cursors stay and
  * concurrent edits keep their places.
@@ -93,7 +94,8 @@ public final class EarlierVersions {
         Map<E, Deque<Integer>> newer = new HashMap<>();
         for (int index = 0; index < list.size(); index++) {
             if (earlier.indexOfKey(list.items().key(index)) < 0) {
-                newer.computeIfAbsent(list.get(index), value -> new ArrayDeque<>()).add(index);
+                newer.computeIfAbsent(list.get(index), value -> new ArrayDeque<>())
+                        .add(index);
             }
         }
         int[] indexes = new int[earlier.size()];
@@ -108,13 +110,19 @@ public final class EarlierVersions {
     /** Gives a text the characters and marks of an earlier version. */
     public static void restore(RichText text, RichText earlier) {
         RichStore then = earlier.frozenStore();
-        Text plain = new Text(ReplicaContext.of(ReplicaId.of(0), new HybridClock(() -> Instant.EPOCH), () -> 0), then.text());
+        Text plain = new Text(
+                ReplicaContext.of(ReplicaId.of(0), new HybridClock(() -> Instant.EPOCH), () -> 0), then.text());
         text.edit(live -> restore(live, plain));
         MarkRanges now = MarkRanges.of(text.frozenStore());
         Map<String, List<Stretch>> changes = new TreeMap<>();
         MarkRanges.of(then)
-                .forEachPart(0, earlier.length(), (start, end, wanted) -> now.forEachPart(
-                        start, end, (from, to, present) -> compare(from, to, present.marks(), wanted.marks(), changes)));
+                .forEachPart(
+                        0,
+                        earlier.length(),
+                        (start, end, wanted) -> now.forEachPart(
+                                start,
+                                end,
+                                (from, to, present) -> compare(from, to, present.marks(), wanted.marks(), changes)));
         changes.forEach((name, stretches) -> stretches.forEach(stretch -> stretch.writeTo(text, name)));
     }
 
@@ -153,7 +161,11 @@ public final class EarlierVersions {
     public static CausalContext hiddenMarks(RichText text) {
         RichStore store = text.frozenStore();
         Set<Mark> shown = new HashSet<>();
-        MarkRanges.of(store).forEachPart(0, text.length(), (from, to, marks) -> shown.addAll(marks.marks().values()));
+        MarkRanges.of(store)
+                .forEachPart(
+                        0,
+                        text.length(),
+                        (from, to, marks) -> shown.addAll(marks.marks().values()));
         MutableCausalContext hidden = new MutableCausalContext();
         store.marks().forEach((key, writes) -> {
             for (MarkWrite write : MarkWrite.under(key, writes)) {

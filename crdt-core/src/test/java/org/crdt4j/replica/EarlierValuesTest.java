@@ -1,33 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.set.AddWinsSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import java.util.ArrayList;
-import java.util.function.Consumer;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.crdt.OpCrdt;
-import org.crdt4j.op.OpPnCounter;
-import org.crdt4j.crdt.OpType;
-import org.crdt4j.op.OperationObject;
 import java.util.Optional;
 import java.util.Random;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.crdt.Restorable;
 import java.util.Set;
-import org.crdt4j.op.Sums;
-import org.crdt4j.crdt.Tagged;
-import org.junit.jupiter.api.Test;
-import org.crdt4j.sequence.Text;
-import org.crdt4j.crdt.TextChange;
+import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.crdt4j.crdt.OpCrdt;
+import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Restorable;
+import org.crdt4j.crdt.Tagged;
+import org.crdt4j.crdt.TextChange;
 import org.crdt4j.house.Scale;
+import org.crdt4j.op.OpPnCounter;
+import org.crdt4j.op.OperationObject;
+import org.crdt4j.op.Sums;
+import org.crdt4j.sequence.Text;
+import org.crdt4j.set.AddWinsSet;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** Going back to an earlier value by a new change, and removing the traces of what is gone. */
 class EarlierValuesTest {
@@ -35,7 +36,10 @@ class EarlierValuesTest {
     private final Replica replica = open(1);
 
     private static Replica open(int id) {
-        return Replica.builder("r" + id).id(ReplicaId.of(id)).time(() -> Instant.EPOCH).open();
+        return Replica.builder("r" + id)
+                .id(ReplicaId.of(id))
+                .time(() -> Instant.EPOCH)
+                .open();
     }
 
     private static void send(Replica from, Replica to) {
@@ -112,7 +116,15 @@ class EarlierValuesTest {
         send(peer, replica);
 
         assertEquals(
-                Map.of("text", "one two thr-ee", "items", List.of("oat milk", "tea", "jam"), "set", Set.of("concurrent"), "count", 6L),
+                Map.of(
+                        "text",
+                        "one two thr-ee",
+                        "items",
+                        List.of("oat milk", "tea", "jam"),
+                        "set",
+                        Set.of("concurrent"),
+                        "count",
+                        6L),
                 values(replica));
     }
 
@@ -144,7 +156,9 @@ class EarlierValuesTest {
         text.append("!");
         text.insert(4, "er");
 
-        assertEquals("[bolder{bold=true},  , link{link=there}, !]", values(replica).get("rich").toString());
+        assertEquals(
+                "[bolder{bold=true},  , link{link=there}, !]",
+                values(replica).get("rich").toString());
     }
 
     @Test
@@ -157,7 +171,8 @@ class EarlierValuesTest {
         replica.boundedCounter("stock").increment(1);
         VersionVector version = replica.version();
 
-        String message = assertThrows(UnsupportedOperationException.class, () -> restore(earlier)).getMessage();
+        String message = assertThrows(UnsupportedOperationException.class, () -> restore(earlier))
+                .getMessage();
 
         assertTrue(message.contains("back: 'seen' (grow-only-set), 'stock' (bounded-counter)."), message);
         assertEquals(version, replica.version());

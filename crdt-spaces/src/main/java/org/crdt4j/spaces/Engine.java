@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.history.Archive;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.history.Archive;
-import java.util.function.Consumer;
 import java.util.List;
+import java.util.function.Consumer;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.store.Store;
+
 /** Gives the history what it needs of the open spaces. Thread-safe. */
 final class HistoryHost implements Archive.Host {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.jspecify.annotations.Nullable;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Storage;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link SpacesBuilder} has set. */
 record Settings(

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.history.SpaceHistory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
+import org.crdt4j.spaces.history.SpaceHistory;
 
 /**
  * A named group of objects, with the handles of a {@link Replica}. A change is made in memory and returns at once. It is stored a moment

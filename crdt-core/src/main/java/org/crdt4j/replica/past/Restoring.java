@@ -1,37 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.past;
 
-import org.crdt4j.set.AddWinsSet;
-import java.util.function.BiConsumer;
 import java.math.BigInteger;
-import java.util.function.Consumer;
-import org.crdt4j.counter.CounterMap;
-import org.crdt4j.crdt.Crdt;
-import org.crdt4j.flag.DisableWinsFlag;
-import org.crdt4j.document.Document;
-import org.crdt4j.sequence.EarlierVersions;
-import org.crdt4j.flag.EnableWinsFlag;
 import java.util.HashMap;
-import org.crdt4j.map.LastWriterWinsMap;
-import org.crdt4j.register.LastWriterWinsRegister;
-import org.crdt4j.set.LastWriterWinsSet;
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.sequence.MovableList;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.crdt4j.counter.CounterMap;
+import org.crdt4j.counter.PnCounter;
+import org.crdt4j.counter.ResettableCounter;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Restorable;
+import org.crdt4j.document.Document;
+import org.crdt4j.document.Field;
+import org.crdt4j.flag.DisableWinsFlag;
+import org.crdt4j.flag.EnableWinsFlag;
+import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.map.MultiMap;
-import org.crdt4j.register.MultiValueRegister;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.op.OperationObject;
-import java.util.Optional;
-import org.crdt4j.counter.PnCounter;
-import org.crdt4j.set.RemoveWinsSet;
-import org.crdt4j.counter.ResettableCounter;
-import org.crdt4j.crdt.Restorable;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.register.MultiValueRegister;
+import org.crdt4j.sequence.EarlierVersions;
+import org.crdt4j.sequence.MovableList;
 import org.crdt4j.sequence.RichText;
 import org.crdt4j.sequence.Sequence;
-import java.util.Set;
 import org.crdt4j.sequence.Text;
-import org.crdt4j.document.Field;
+import org.crdt4j.set.AddWinsSet;
+import org.crdt4j.set.LastWriterWinsSet;
+import org.crdt4j.set.RemoveWinsSet;
 
 /** Takes an object back to an earlier value by its own mutators. Changes only what differs, so concurrent changes of the rest stay. */
 public final class Restoring {
@@ -39,15 +39,26 @@ public final class Restoring {
     private static final Map<Class<?>, BiConsumer<Object, Object>> BY_CLASS = new HashMap<>();
 
     static {
-        Restoring.<AddWinsSet<Object>>put(AddWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
-        Restoring.<RemoveWinsSet<Object>>put(RemoveWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
-        Restoring.<LastWriterWinsSet<Object>>put(LastWriterWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
-        Restoring.<EnableWinsFlag>put(EnableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
-        Restoring.<DisableWinsFlag>put(DisableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
-        Restoring.<LastWriterWinsRegister<Object>>put(LastWriterWinsRegister.class, (register, then) -> then.value().ifPresentOrElse(register::assign, register::clear));
-        Restoring.<MultiValueRegister<Object>>put(MultiValueRegister.class, (register, then) -> register.assignAll(then.value()));
-        Restoring.<PnCounter>put(PnCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
-        Restoring.<ResettableCounter>put(ResettableCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
+        Restoring.<AddWinsSet<Object>>put(
+                AddWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<RemoveWinsSet<Object>>put(
+                RemoveWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<LastWriterWinsSet<Object>>put(
+                LastWriterWinsSet.class, (set, then) -> elements(set.value(), then.value(), set::add, set::remove));
+        Restoring.<EnableWinsFlag>put(
+                EnableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
+        Restoring.<DisableWinsFlag>put(
+                DisableWinsFlag.class, (flag, then) -> choose(then.isEnabled(), flag::enable, flag::disable));
+        Restoring.<LastWriterWinsRegister<Object>>put(
+                LastWriterWinsRegister.class,
+                (register, then) -> then.value().ifPresentOrElse(register::assign, register::clear));
+        Restoring.<MultiValueRegister<Object>>put(
+                MultiValueRegister.class, (register, then) -> register.assignAll(then.value()));
+        Restoring.<PnCounter>put(
+                PnCounter.class, (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
+        Restoring.<ResettableCounter>put(
+                ResettableCounter.class,
+                (counter, then) -> counter.increment(distance(counter.bigValue(), then.bigValue())));
         put(LastWriterWinsMap.class, Restoring::map);
         put(MultiMap.class, Restoring::multiMap);
         put(CounterMap.class, Restoring::counterMap);
@@ -131,7 +142,10 @@ public final class Restoring {
         lacking(earlier.keys(), now.keySet()).forEach(map::removeAll);
         earlier.value()
                 .forEach((key, values) -> elements(
-                        now.getOrDefault(key, Set.of()), values, value -> map.put(key, value), value -> map.remove(key, value)));
+                        now.getOrDefault(key, Set.of()),
+                        values,
+                        value -> map.put(key, value),
+                        value -> map.remove(key, value)));
     }
 
     private static void counterMap(CounterMap<Object> map, CounterMap<Object> earlier) {
@@ -155,7 +169,8 @@ public final class Restoring {
     }
 
     private static void fields(Document document, Document earlier) {
-        lacking(earlier.keys(), document.keys()).forEach(field -> document.at(field.name()).removeOnly(field.kind()));
+        lacking(earlier.keys(), document.keys())
+                .forEach(field -> document.at(field.name()).removeOnly(field.kind()));
         for (Field field : earlier.keys()) {
             Crdt<?, ?> then = earlier.field(field).orElseThrow();
             if (!document.field(field).map(Crdt::value).equals(Optional.of(then.value()))) {

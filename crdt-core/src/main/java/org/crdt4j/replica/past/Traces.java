@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.past;
 
-import org.crdt4j.crdt.Causal;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.document.Document;
-import org.crdt4j.causality.DotStore;
-import org.crdt4j.replica.store.DottedEntry;
-import org.crdt4j.sequence.EarlierVersions;
 import org.crdt4j.map.LastWriterWinsMap;
-import org.crdt4j.register.LastWriterWinsRegister;
-import org.crdt4j.set.LastWriterWinsSet;
-import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.map.ObservedRemoveMap;
-import org.crdt4j.set.RemoveWinsSet;
-import org.crdt4j.sequence.RichText;
+import org.crdt4j.register.LastWriterWinsRegister;
+import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.write.Updates;
+import org.crdt4j.sequence.EarlierVersions;
+import org.crdt4j.sequence.RichText;
+import org.crdt4j.set.LastWriterWinsSet;
+import org.crdt4j.set.RemoveWinsSet;
+
 /**
  * Finds what an object keeps of content that is no longer visible: the keys and elements in tombstones, writes that have lost, and the marks of
  * removed text.

@@ -234,7 +234,8 @@ public final class RowBatch {
         return state.history().atomic().isEmpty()
                 ? null
                 : new Message.AtomicGroups(
-                        state.received().shorten(request.since(), request.since()), AtomicEvents.spanning(eventsOnPresentObjects()));
+                        state.received().shorten(request.since(), request.since()),
+                        AtomicEvents.spanning(eventsOnPresentObjects()));
     }
 
     /* the name of a dropped object must not live on in messages and snapshots */
@@ -244,7 +245,10 @@ public final class RowBatch {
             List<String> names = event.names().stream()
                     .filter(name -> state.objects().get(name) != null)
                     .toList();
-            present.add(names.size() == event.names().size() ? event : new AtomicEvents.Event(event.origin(), event.last(), names));
+            present.add(
+                    names.size() == event.names().size()
+                            ? event
+                            : new AtomicEvents.Event(event.origin(), event.last(), names));
         }
         return present;
     }

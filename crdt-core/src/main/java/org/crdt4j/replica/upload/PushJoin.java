@@ -112,7 +112,8 @@ public final class PushJoin {
         }
 
         boolean hasObjectsOf(Message.AnyPush push) {
-            return push.parts().stream().allMatch(part -> byName.containsKey(part.row().name()));
+            return push.parts().stream()
+                    .allMatch(part -> byName.containsKey(part.row().name()));
         }
 
         private boolean hasSameType(Message.Row row) {

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import java.util.function.Consumer;
 import java.time.Duration;
-import java.util.function.Function;
 import java.time.Instant;
-import org.crdt4j.annotation.InternalApi;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.replica.Replica;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import java.util.stream.Stream;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /** Keeps the entries of logs beyond their snapshots. Only for crdt-spaces itself. Thread-safe. */
 @InternalApi
 public final class Archive {
@@ -80,7 +81,8 @@ public final class Archive {
                 return work.apply(new Timeline(store, space));
             } catch (Timeline.Outdated outdated) {
                 if (attempt == MAX_ATTEMPTS) {
-                    throw new StoreException("the history of space '" + space + "' keeps changing: try again", outdated);
+                    throw new StoreException(
+                            "the history of space '" + space + "' keeps changing: try again", outdated);
                 }
             }
         }
@@ -141,12 +143,14 @@ public final class Archive {
         SortedSet<Long> wanted = new TreeSet<>(index.labels.values()).headSet(cut);
         for (long position : Stream.concat(wanted.stream(), Stream.of(cut)).toList()) {
             if (position > 0 && !index.states.containsKey(position)) {
-                timeline.addState(position, timeline.timeOf(position), host.stateOf(space, timeline.logUntil(position)));
+                timeline.addState(
+                        position, timeline.timeOf(position), host.stateOf(space, timeline.logUntil(position)));
             }
         }
         List<Store.Entry> rest = divided == null ? List.of() : timeline.entriesOf(divided);
         index.chapters.headMap(divided == null ? cut : divided.last(), true).clear();
-        timeline.addChapters(rest.stream().filter(entry -> entry.position() > cut).toList());
+        timeline.addChapters(
+                rest.stream().filter(entry -> entry.position() > cut).toList());
         timeline.save();
         return true;
     }
@@ -166,7 +170,9 @@ public final class Archive {
             byte[] state = host.stateOf(space, log);
             if (isOn) {
                 List<Store.Entry> entries = log.entries();
-                Instant time = entries.isEmpty() ? timeline.timeOf(head.position()) : entries.get(entries.size() - 1).time();
+                Instant time = entries.isEmpty()
+                        ? timeline.timeOf(head.position())
+                        : entries.get(entries.size() - 1).time();
                 timeline.index.chapters.clear();
                 timeline.index.labels.clear();
                 timeline.addState(head.position(), time, state);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import java.util.ArrayList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.store.Store.Entry;
@@ -71,7 +71,8 @@ record Chapter(long after, long last, Instant from, long bytes) {
         List<String> authors = Stream.generate(in::text).limit(size).toList();
         List<Entry> entries = new ArrayList<>(size);
         for (int index = 0; index < size; index++) {
-            entries.add(new Entry(after + 1 + index, Instant.ofEpochMilli(millis[index]), authors.get(index), in.data()));
+            entries.add(
+                    new Entry(after + 1 + index, Instant.ofEpochMilli(millis[index]), authors.get(index), in.data()));
         }
         return entries;
     }

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import java.util.HashSet;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /** Lists what the archive of a space has. Not thread-safe. */
 final class Index {
 
@@ -60,13 +61,20 @@ final class Index {
     /** Drops the states that have no name and from which nothing continues. */
     void dropUnusedStates() {
         Set<Long> named = new HashSet<>(labels.values());
-        states.keySet().removeIf(position -> position != end && !named.contains(position) && chapterOf(position + 1) == null && chapterOf(position) == null);
+        states.keySet()
+                .removeIf(position -> position != end
+                        && !named.contains(position)
+                        && chapterOf(position + 1) == null
+                        && chapterOf(position) == null);
     }
 
     byte[] encode() {
         Bytes.Out out = new Bytes.Out().count(generation).count(end).count(chapters.size());
         for (Chapter chapter : chapters.values()) {
-            out.count(chapter.after()).count(chapter.last()).count(chapter.from().toEpochMilli()).count(chapter.bytes());
+            out.count(chapter.after())
+                    .count(chapter.last())
+                    .count(chapter.from().toEpochMilli())
+                    .count(chapter.bytes());
         }
         out.count(states.size());
         states.forEach((position, time) -> out.count(position).count(time.toEpochMilli()));

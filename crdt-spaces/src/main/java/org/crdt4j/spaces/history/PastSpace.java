@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import java.util.function.Function;
 import java.util.List;
-import org.crdt4j.replica.ObjectChange;
 import java.util.Objects;
+import java.util.function.Function;
+import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
+
 /**
  * A space as it was at one revision, with the usual handles. It is a copy in memory of its own, which needs no closing. Changing it or
  * listening to it throws an {@link UnsupportedOperationException}. Thread-safe.
@@ -75,7 +76,8 @@ public final class PastSpace extends RoutedObjects {
 
     @Override
     protected void checkChangeable() {
-        throw new UnsupportedOperationException(this + " is read-only: change the space itself, or restore this version");
+        throw new UnsupportedOperationException(
+                this + " is read-only: change the space itself, or restore this version");
     }
 
     @Override

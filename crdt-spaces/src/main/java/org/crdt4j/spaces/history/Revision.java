@@ -3,6 +3,7 @@ package org.crdt4j.spaces.history;
 
 import java.time.Instant;
 import java.util.List;
+
 /**
  * One stored change of a space. Changes that a process makes in quick succession may be one revision.
  *

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import java.util.Collections;
-import java.util.function.Function;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.store.Store;
-import java.util.NoSuchElementException;
 
 /**
  * The history of a space, if the spaces were built with {@code keepHistory()}. Otherwise only {@link #erase} works, and the other methods throw an
@@ -114,7 +114,8 @@ public final class SpaceHistory {
         return at(timeline -> {
             Long revision = timeline.index.labels.get(label);
             if (revision == null) {
-                throw new NoSuchElementException("space '" + space + "' has no version named '" + PrintableText.escape(label) + "'");
+                throw new NoSuchElementException(
+                        "space '" + space + "' has no version named '" + PrintableText.escape(label) + "'");
             }
             return revision;
         });

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.crdt4j.error.CorruptDataException;
 import java.util.HashMap;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import org.crdt4j.spaces.store.Store;
 import java.util.NoSuchElementException;
+import java.util.Set;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Entry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The archive and the log of a space, as of one moment. The log is added to the index in memory, so that reading knows no difference, and
@@ -55,7 +55,12 @@ final class Timeline {
             checkCurrent();
         }
         if (snapshot != null) { // made by a process that keeps no history
-            addState(snapshot.position(), log.entries().isEmpty() ? Index.UNKNOWN : log.entries().get(0).time(), snapshot.data());
+            addState(
+                    snapshot.position(),
+                    log.entries().isEmpty()
+                            ? Index.UNKNOWN
+                            : log.entries().get(0).time(),
+                    snapshot.data());
         }
         addChapters(log.entries());
         index.end = head.position();
@@ -90,7 +95,8 @@ final class Timeline {
     List<Entry> before(long position, int limit) {
         List<Entry> page = new ArrayList<>();
         for (Chapter chapter : index.chapters.descendingMap().values()) {
-            List<Entry> entries = page.size() < limit && chapter.after() + 1 < position ? entriesOf(chapter) : List.of();
+            List<Entry> entries =
+                    page.size() < limit && chapter.after() + 1 < position ? entriesOf(chapter) : List.of();
             for (int at = entries.size() - 1; at >= 0 && page.size() < limit; at--) {
                 if (entries.get(at).position() < position) {
                     page.add(entries.get(at));
@@ -108,7 +114,9 @@ final class Timeline {
         }
         for (Chapter chapter : index.chapters.descendingMap().values()) {
             if (!chapter.from().isAfter(time)) {
-                long count = entriesOf(chapter).stream().filter(entry -> !entry.time().isAfter(time)).count();
+                long count = entriesOf(chapter).stream()
+                        .filter(entry -> !entry.time().isAfter(time))
+                        .count();
                 return Math.max(last, chapter.after() + count);
             }
         }
@@ -127,9 +135,10 @@ final class Timeline {
     /** Refuses a position whose state cannot be rebuilt. */
     void checkKept(long position) {
         if (position != 0 && !index.states.containsKey(position) && index.chapterOf(position) == null) {
-            throw new NoSuchElementException(position < 0 || position > index.end
-                    ? "space '" + space + "' has no revision " + position + ": its latest is " + index.end
-                    : "revision " + position + " of space '" + space + "' is no longer kept");
+            throw new NoSuchElementException(
+                    position < 0 || position > index.end
+                            ? "space '" + space + "' has no revision " + position + ": its latest is " + index.end
+                            : "revision " + position + " of space '" + space + "' is no longer kept");
         }
     }
 
@@ -190,7 +199,9 @@ final class Timeline {
             bytes += chapter.bytes();
         }
         if (united.size() > 1) {
-            List<Entry> entries = united.stream().flatMap(chapter -> entriesOf(chapter).stream()).toList();
+            List<Entry> entries = united.stream()
+                    .flatMap(chapter -> entriesOf(chapter).stream())
+                    .toList();
             index.chapters.tailMap(united.get(0).last(), true).clear();
             addChapters(entries);
         }

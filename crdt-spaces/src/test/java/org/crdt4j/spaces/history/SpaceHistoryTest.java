@@ -1,46 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.history;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
+import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.ByteArrayInputStream;
-import org.crdt4j.codec.Codec;
-import java.util.concurrent.CompletableFuture;
-import org.crdt4j.error.CorruptDataException;
-import org.crdt4j.document.Document;
-import java.time.Duration;
 import java.io.IOException;
-import java.util.zip.InflaterInputStream;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
-import org.crdt4j.map.LastWriterWinsMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.crdt4j.spaces.store.MemoryStore;
-import org.crdt4j.replica.ObjectChange;
-import org.crdt4j.map.ObservedRemoveMap;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.crdt4j.crdt.SetChange;
-import org.crdt4j.spaces.Space;
-import org.crdt4j.spaces.SpacesBuilder;
-import java.nio.charset.StandardCharsets;
-import org.crdt4j.spaces.store.Store;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import java.util.zip.InflaterInputStream;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.SetChange;
 import org.crdt4j.crdt.TextChange;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.crdt4j.faults.Processes.stored;
-
-import java.util.NoSuchElementException;
+import org.crdt4j.document.Document;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
+import org.crdt4j.map.LastWriterWinsMap;
+import org.crdt4j.map.ObservedRemoveMap;
+import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The history as an application uses it, and what the store has of it. */
 final class SpaceHistoryTest {
@@ -63,10 +62,12 @@ final class SpaceHistoryTest {
     private void write(Space target, int count, int bytes) {
         for (int left = count; left > 0; left--) {
             long number = seconds.incrementAndGet() - 1_000;
-            stored(target, () -> target.update(tx -> {
-                tx.<Long>register("n").assign(number);
-                tx.<String>register("filler").assign("x".repeat(bytes));
-            }));
+            stored(
+                    target,
+                    () -> target.update(tx -> {
+                        tx.<Long>register("n").assign(number);
+                        tx.<String>register("filler").assign("x".repeat(bytes));
+                    }));
         }
     }
 
@@ -101,7 +102,8 @@ final class SpaceHistoryTest {
     }
 
     private static List<Long> countdown(long from, long to) {
-        return Stream.iterate(from, number -> number >= to, number -> number - 1).toList();
+        return Stream.iterate(from, number -> number >= to, number -> number - 1)
+                .toList();
     }
 
     private List<Store.Mark> marks() {
@@ -154,15 +156,26 @@ final class SpaceHistoryTest {
 
         assertEquals(List.of("tags", "text"), before.names("", "", 10));
         assertEquals(
-                List.of(new SetChange<>(Set.of(), Set.of("old")), new TextChange(List.of(new TextChange.Splice(5, 0, " world")))),
+                List.of(
+                        new SetChange<>(Set.of(), Set.of("old")),
+                        new TextChange(List.of(new TextChange.Splice(5, 0, " world")))),
                 before.changesUntil(after).stream().map(ObjectChange::change).toList());
         assertEquals(
-                List.of(new SetChange<>(Set.of("old"), Set.of()), new TextChange(List.of(new TextChange.Splice(5, 6, "")))),
+                List.of(
+                        new SetChange<>(Set.of("old"), Set.of()),
+                        new TextChange(List.of(new TextChange.Splice(5, 6, "")))),
                 after.changesUntil(before).stream().map(ObjectChange::change).toList());
-        assertThrows(UnsupportedOperationException.class, () -> before.<String>set("tags").add("new"));
-        assertThrows(UnsupportedOperationException.class, () -> before.update("tags", tx -> tx.counter("c").increment()));
-        assertThrows(UnsupportedOperationException.class, () -> before.text("text").onChange(change -> {}));
-        assertThrows(IllegalArgumentException.class, () -> first.space("other").history().restore(before));
+        assertThrows(
+                UnsupportedOperationException.class,
+                () -> before.<String>set("tags").add("new"));
+        assertThrows(
+                UnsupportedOperationException.class,
+                () -> before.update("tags", tx -> tx.counter("c").increment()));
+        assertThrows(
+                UnsupportedOperationException.class, () -> before.text("text").onChange(change -> {}));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> first.space("other").history().restore(before));
     }
 
     @Test
@@ -298,7 +311,8 @@ final class SpaceHistoryTest {
             target.<String>set("secret name").add("x");
             target.object("maps", ObservedRemoveMap.of(LastWriterWinsMap.<String, String>type()))
                     .update(maps -> maps.update("outer", map -> map.put("secret key", "x")));
-            target.object("doc", Document.type()).update(doc -> doc.at("a", "secret field").assign("secret value"));
+            target.object("doc", Document.type())
+                    .update(doc -> doc.at("a", "secret field").assign("secret value"));
         });
         stored(target, () -> {
             target.<String>set("set").remove("secret element");
@@ -313,7 +327,8 @@ final class SpaceHistoryTest {
             target.<String>set("secret name").remove("x");
             target.object("maps", ObservedRemoveMap.of(LastWriterWinsMap.<String, String>type()))
                     .update(maps -> maps.update("outer", map -> map.remove("secret key")));
-            target.object("doc", Document.type()).update(doc -> doc.at("a", "secret field").remove());
+            target.object("doc", Document.type())
+                    .update(doc -> doc.at("a", "secret field").remove());
         });
     }
 
@@ -369,12 +384,16 @@ final class SpaceHistoryTest {
         long erased = history.latest().revision();
         write(space, 2, 1);
         assertEquals(countdown(erased + 2, erased + 1), allNumbers(5));
-        assertEquals(Optional.of("visible value"), history.at(erased + 1).<String, String>map("map").get("key"));
+        assertEquals(
+                Optional.of("visible value"),
+                history.at(erased + 1).<String, String>map("map").get("key"));
     }
 
     @Test
     void erase_alsoWorksWithoutTheSetting_andWithCompression() {
-        Space plain = processes.start(builder -> builder.codec(Codec.standard().compressed())).space(NAME);
+        Space plain = processes
+                .start(builder -> builder.codec(Codec.standard().compressed()))
+                .space(NAME);
         plain.history().erase();
         writeAndRemoveSecrets(plain);
         history.label("v1");
@@ -398,17 +417,20 @@ final class SpaceHistoryTest {
 
     @Test
     void severalProcesses_archiveNameAndThinAtOnce() {
-        List<Space> writers = List.of(space, processes.start(SpacesBuilder::keepHistory).space(NAME));
+        List<Space> writers =
+                List.of(space, processes.start(SpacesBuilder::keepHistory).space(NAME));
         int rounds = Scale.of(100);
         CompletableFuture<?>[] work = writers.stream()
                 .map(writer -> CompletableFuture.runAsync(
                         () -> {
                             for (int round = 0; round < rounds; round++) {
                                 seconds.incrementAndGet();
-                                stored(writer, () -> writer.update(tx -> {
-                                    tx.counter("count").increment();
-                                    tx.<String>register("filler").assign("x".repeat(3_000));
-                                }));
+                                stored(
+                                        writer,
+                                        () -> writer.update(tx -> {
+                                            tx.counter("count").increment();
+                                            tx.<String>register("filler").assign("x".repeat(3_000));
+                                        }));
                                 writer.history().label(writers.indexOf(writer) + "/" + round);
                                 writer.history().thin(Instant.ofEpochSecond(seconds.get() - 10));
                             }
@@ -418,7 +440,9 @@ final class SpaceHistoryTest {
         Processes.done(CompletableFuture.allOf(work));
 
         assertEquals(2 * rounds, history.labels().size());
-        history.labels().forEach((label, number) -> assertEquals(number, history.at(label).counter("count").value()));
+        history.labels()
+                .forEach((label, number) ->
+                        assertEquals(number, history.at(label).counter("count").value()));
     }
 
     @Test

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.snippets;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
 import java.util.List;
+import org.crdt4j.crdt.TextChange;
+import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.replica.ObjectChange;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.history.PastSpace;
 import org.crdt4j.spaces.history.Revision;
-import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.history.SpaceHistory;
-import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.Test;
-import org.crdt4j.crdt.TextChange;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.crdt4j.jdbc.JdbcStore;
-import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code of docs/history.md, on SQLite. */
@@ -39,7 +40,9 @@ final class HistoryTest {
             List<ObjectChange<?>> since = approved.changesUntil(history.latest());
             // end
             assertEquals("Open a shop", title);
-            assertEquals(new TextChange(List.of(new TextChange.Splice(11, 0, " on Mars"))), since.get(0).change());
+            assertEquals(
+                    new TextChange(List.of(new TextChange.Splice(11, 0, " on Mars"))),
+                    since.get(0).change());
 
             // snippet: history-restore
             history.restore(approved); // all objects
@@ -52,9 +55,11 @@ final class HistoryTest {
             for (Revision revision : page) {
                 System.out.println(revision.author() + " changed " + revision.objects());
             }
-            List<Revision> older = history.revisionsBefore(page.get(page.size() - 1).number(), 50);
+            List<Revision> older =
+                    history.revisionsBefore(page.get(page.size() - 1).number(), 50);
             // end
-            assertEquals(List.of(3L, 2L, 1L), page.stream().map(Revision::number).toList());
+            assertEquals(
+                    List.of(3L, 2L, 1L), page.stream().map(Revision::number).toList());
             assertEquals(List.of(), older);
 
             history.erase();
