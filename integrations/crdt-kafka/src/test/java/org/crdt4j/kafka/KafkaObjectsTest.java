@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -48,6 +50,23 @@ final class KafkaObjectsTest {
             Await.equal(-1L, () -> office.counter("stock/tea").value());
             inOffice.remove("milk");
             Await.equal(Set.of(), () -> till.<String>set("cart/4711").elements());
+        }
+    }
+
+    @Test
+    void objectsAndLeases_expireAtAllInstances() {
+        AtomicLong nanos = new AtomicLong();
+        try (KafkaObjects till = builder("till")
+                        .replicas(replica -> replica.ticker(nanos::get).timeToLive("cart/", Duration.ofDays(1)))
+                        .open();
+                KafkaObjects office = builder("office").open()) {
+            till.set("cart/ann").add("milk");
+            till.expiringMap("online").put("ann", "here", Duration.ofDays(1));
+            Supplier<Integer> left = () ->
+                    office.set("cart/ann").size() + office.expiringMap("online").size();
+            Await.equal(2, left);
+            nanos.addAndGet(Duration.ofDays(1).toNanos());
+            Await.equal(0, left);
         }
     }
 
