@@ -39,6 +39,7 @@ import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The history as an application uses it, and what the store has of it. */
@@ -127,6 +128,7 @@ final class SpaceHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void everyRevision_isListedAndCanBeRead_acrossSnapshotsChaptersAndStates() {
         write(space, 300, 6_000);
         writeUntilASnapshot(space);
@@ -416,6 +418,7 @@ final class SpaceHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void severalProcesses_archiveNameAndThinAtOnce() {
         List<Space> writers =
                 List.of(space, processes.start(SpacesBuilder::keepHistory).space(NAME));
