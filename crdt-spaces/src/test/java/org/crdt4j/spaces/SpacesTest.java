@@ -67,6 +67,27 @@ final class SpacesTest {
     }
 
     @Test
+    void nameWithTwoTypes_keepsBoth_andSnapshotsGoOn() {
+        Space ofOne = processes
+                .start(new Line(processes.store).deaf(), builder -> builder)
+                .space("ann");
+        ofOne.onChange("", change -> {});
+        Running two = processes.start();
+        Space ofTwo = two.space("ann");
+        stored(ofTwo, () -> ofTwo.counter("cart").increment(3));
+        stored(ofOne, () -> ofOne.<String>set("cart").add("milk"));
+        until(() -> !ofTwo.typeConflicts().isEmpty());
+
+        stored(ofTwo, () -> ofTwo.text("note").insert(0, "long ".repeat(10_000)));
+        until(() -> two.spaces().stats().snapshots() > 0);
+
+        Space loaded = processes.start().space("ann");
+        assertEquals(Set.of("milk"), loaded.set("cart").snapshot());
+        assertEquals(3, loaded.counter("cart").value());
+        assertEquals(ofTwo.typeConflicts(), loaded.typeConflicts());
+    }
+
+    @Test
     void close_storesAllChanges_andEndsAllUse() {
         Running one = processes.start();
         Space ann = one.space("ann");

@@ -3,6 +3,8 @@ package org.crdt4j.replica.identity;
 
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.BoundedCounter;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.exchange.Waiters;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.ReplicaState;
@@ -60,13 +63,13 @@ public final class Handover implements Upkeep {
     private final InternalSet<Turn> handedOver;
 
     /* identities that this replica has never used, and no other will */
-    private final Set<ReplicaId> unused = new HashSet<>();
+    private final List<ReplicaId> unused = new ArrayList<>(0);
 
     /* the last of those, null if this replica still has its initial identity */
     private @Nullable ReplicaId name;
 
     /* the replicas that are waiting for an identity */
-    private final Set<ReplicaId> newcomers = new LinkedHashSet<>();
+    private Set<ReplicaId> newcomers = Collections.emptySet();
 
     /* the number of replicas that have used the current identity before */
     private long livesBefore;
@@ -157,6 +160,7 @@ public final class Handover implements Upkeep {
         return replicaLock.changing(() -> {
             boolean given = passOnNow(newcomer);
             if (!given && isWithoutIdentity(newcomer) && newcomers.size() < MAX_NEWCOMERS) {
+                newcomers = OnDemand.set(newcomers, LinkedHashSet::new);
                 newcomers.add(newcomer);
             }
             return given;

@@ -5,8 +5,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.math.BigInteger;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +12,7 @@ import java.util.TreeMap;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -30,10 +29,10 @@ public final class Reclaiming implements Upkeep {
     private final Updates updates;
 
     /* the counters with an overdraft that have changed since the last message */
-    private final Set<ObjectEntry<?, ?, ?>> changed = new HashSet<>();
+    private Set<ObjectEntry<?, ?, ?>> changed = Collections.emptySet();
 
     /* the sum that was last logged for each counter */
-    private final Map<String, BigInteger> logged = new HashMap<>();
+    private Map<String, BigInteger> logged = Collections.emptyMap();
 
     public Reclaiming(LocalIdentity identity, ObjectStore objects, Updates updates) {
         this.identity = identity;
@@ -42,6 +41,7 @@ public final class Reclaiming implements Upkeep {
         objects.onChange(entry -> {
             if (entry.crdt() instanceof BoundedCounter
                     && (logged.containsKey(entry.name()) || !overdrafts(entry).isEmpty())) {
+                changed = OnDemand.set(changed);
                 changed.add(entry);
             }
         });
@@ -85,6 +85,7 @@ public final class Reclaiming implements Upkeep {
     private void log(ObjectEntry<?, ?, ?> entry) {
         Map<ReplicaId, BigInteger> overdrafts = overdrafts(entry);
         BigInteger sum = overdrafts.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+        logged = OnDemand.map(logged);
         BigInteger before = sum.signum() == 0 ? logged.remove(entry.name()) : logged.put(entry.name(), sum);
         if (sum.compareTo(before == null ? BigInteger.ZERO : before) > 0) {
             LOGGER.log(

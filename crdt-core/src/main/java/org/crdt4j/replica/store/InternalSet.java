@@ -2,7 +2,7 @@
 package org.crdt4j.replica.store;
 
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.internal.OnDemand;
 
 /**
  * A set of strings in which the library keeps data of its own. It spreads like any other object, even through replicas that do not know what it
@@ -28,7 +29,7 @@ public final class InternalSet<R> {
     private final ObjectStore objects;
     private final String name;
     private final Function<String, Optional<R>> parser;
-    private final Map<Object, Optional<R>> parsed = new HashMap<>();
+    private Map<Object, Optional<R>> parsed = Collections.emptyMap();
     private List<R> elements = List.of();
     private long readAt;
 
@@ -69,6 +70,7 @@ public final class InternalSet<R> {
         if (readAt != objects.internalChanges()) {
             readAt = objects.internalChanges();
             Set<Object> texts = new LinkedHashSet<>(texts());
+            parsed = OnDemand.map(parsed);
             parsed.keySet().retainAll(texts);
             elements = texts.stream()
                     .flatMap(text -> parsed.computeIfAbsent(text, this::parse).stream())
