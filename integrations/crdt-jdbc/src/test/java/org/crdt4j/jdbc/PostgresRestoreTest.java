@@ -2,9 +2,11 @@
 package org.crdt4j.jdbc;
 
 import static org.crdt4j.jdbc.Fixtures.LONG;
+import static org.crdt4j.jdbc.Fixtures.await;
 import static org.crdt4j.jdbc.Fixtures.bytes;
 import static org.crdt4j.jdbc.Fixtures.changes;
 import static org.crdt4j.jdbc.Fixtures.source;
+import static org.crdt4j.jdbc.Fixtures.value;
 import static org.crdt4j.jdbc.Fixtures.write;
 import static org.crdt4j.jdbc.testing.PostgresCluster.execute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,9 +14,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Changed;
@@ -103,6 +109,42 @@ final class PostgresRestoreTest {
         execute(restored, "delete from crdt_identity");
         address.setUrl(restored);
         assertStartsAnew(before);
+    }
+
+    @Test
+    void spaces_goOnAfterAFailover_andAgreeWithANewProcess() {
+        PostgresCluster standby = fixtures.closing(cluster.standby());
+        String promoted = url.replace(cluster.address(), standby.address());
+        Space cart = fixtures.closing(Spaces.builder("running")
+                        .store(JdbcStore.of(address))
+                        .lease(Duration.ofSeconds(1))
+                        .open())
+                .space("cart");
+        cart.confirm(() -> cart.<String>set("items").add("replicated")).join();
+        await(
+                "the standby has it",
+                () -> value(promoted, "select count(*) from crdt_change where space = 'cart'")
+                        .equals("1"));
+        standby.promote();
+        cart.confirm(() -> cart.<String>set("items").add("not replicated")).join();
+        Set<Long> before = store.identities();
+        address.setPortNumbers(source(promoted).getPortNumbers());
+        await("the process takes a new identity", () -> {
+            Set<Long> now = store.identities();
+            return !now.isEmpty() && Collections.disjoint(before, now);
+        });
+        await(
+                "a write is confirmed",
+                () -> cart.confirm(() -> cart.<String>set("items").add("later"))
+                        .handle((done, lost) -> lost == null)
+                        .join());
+
+        Space fresh = fixtures.closing(
+                        Spaces.builder("new").store(JdbcStore.of(address)).open())
+                .space("cart");
+        Set<String> items = fresh.<String>set("items").elements();
+        assertTrue(items.containsAll(Set.of("replicated", "later")), items::toString);
+        assertEquals(items, cart.<String>set("items").elements());
     }
 
     private Set<Long> writeWhatGetsLost(Lease lease) throws FencedException {

@@ -66,6 +66,24 @@ final class PostgresTest {
     }
 
     @Test
+    void userWhoMayOnlyReadAndWriteTheTables_isEnough() throws FencedException {
+        fixtures.direct(url);
+        String schema = source(url).getCurrentSchema();
+        execute(
+                url,
+                "create role plain; grant usage on schema " + schema + " to plain;"
+                        + " grant select, insert, update, delete on all tables in schema " + schema + " to plain");
+        Store store = fixtures.pooled(url + "&options=-c%20role=plain");
+        Heard heard = Heard.on(store);
+        Lease lease = store.lease(LONG);
+        assertTrue(store.snapshot("s", write(lease, "s", "a"), bytes("A")));
+        assertEquals(1, store.feed(0, 9).size());
+        lease.release();
+        fixtures.direct(url).delete("t");
+        heard.await("changed t");
+    }
+
+    @Test
     void tables_areCreatedOnce_whenAnotherProcessIsCreatingThem() throws Exception {
         List<Future<JdbcStore>> others = new ArrayList<>();
         DataSource slow = Intercepted.beforeCommit(source(url), () -> {
