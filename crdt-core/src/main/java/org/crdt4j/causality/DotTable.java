@@ -513,7 +513,7 @@ final class DotTable<K, S extends DotStore<S>> extends DotMap<K, S> {
 
     /* an observer compares the stores before and after, so nested stores must not be edited in place */
     private static JoinScope inner(JoinScope scope, @Nullable Object observer) {
-        return observer == null ? scope : new JoinScope(scope.mine(), scope.theirs(), null);
+        return observer == null ? scope : scope.withoutOwner();
     }
 
     /** Joins a row with a single dot that was not seen here. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a join of dot stores: what each side has seen, and the owner that may edit in place. */
@@ -10,6 +11,10 @@ public final class JoinScope {
     private final DotCover theirs;
     private final DotStore.@Nullable Owner owner;
     private boolean changed;
+
+    /* the scope of the whole join, if its object is mended afterwards */
+    private @Nullable JoinScope mended;
+    private boolean isMendingRequested;
 
     /**
      * Creates a scope.
@@ -63,5 +68,39 @@ public final class JoinScope {
      */
     public boolean changed() {
         return changed;
+    }
+
+    /** Returns a scope for a part of this join in which nothing is edited in place. It records its own changes. */
+    @InternalApi
+    public JoinScope withoutOwner() {
+        JoinScope part = new JoinScope(mine, theirs, null);
+        part.mended = mended;
+        return part;
+    }
+
+    /** Declares that the receiving object belongs to a replica, which makes the events that the stores request. */
+    @InternalApi
+    public void offerMending() {
+        mended = this;
+    }
+
+    /** Returns whether a request for mending would be followed. */
+    @InternalApi
+    public boolean offersMending() {
+        return mended != null;
+    }
+
+    /** Records that a store needs an event of this replica after the join. */
+    @InternalApi
+    public void requestMending() {
+        if (mended != null) {
+            mended.isMendingRequested = true;
+        }
+    }
+
+    /** Returns whether a store has requested mending. */
+    @InternalApi
+    public boolean isMendingRequested() {
+        return isMendingRequested;
     }
 }

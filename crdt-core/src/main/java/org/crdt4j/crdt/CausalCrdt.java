@@ -4,6 +4,7 @@ package org.crdt4j.crdt;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -15,6 +16,7 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     private @Nullable AtomicReference<@Nullable C> changeOfJoin;
     private @Nullable DeltaCollector<S> collector;
     private @Nullable CausalCrdt<?, ?> parent;
+    private boolean isMendingRequested;
 
     /**
      * Creates a live object over a store.
@@ -195,6 +198,9 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
 
     private boolean join(Causal<S> delta, DotCover seen, DotCover senderSaw) {
         JoinScope scope = new JoinScope(seen, senderSaw, owner());
+        if (replicaContext instanceof Tentative) {
+            scope.offerMending();
+        }
         AtomicReference<@Nullable C> deferred = isObserved() ? new AtomicReference<>() : null;
         changeOfJoin = deferred;
         try {
@@ -202,6 +208,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         } finally {
             changeOfJoin = null;
         }
+        isMendingRequested |= scope.isMendingRequested();
         boolean grew = delta.addSeenTo(replicaContext.context());
         report(deferred == null ? null : deferred.getPlain());
         return grew || scope.changed();
@@ -265,7 +272,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         if (!isObserved()) {
             return mine.join(theirs, scope);
         }
-        JoinScope copying = new JoinScope(scope.mine(), scope.theirs(), null);
+        JoinScope copying = scope.withoutOwner();
         S joined = mine.join(theirs, copying);
         if (copying.changed()) {
             scope.markChanged();
@@ -476,6 +483,37 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     protected S compact(S present, Stability stability, Owner editor) {
         return compact(present, stability.seenByAll(), editor);
     }
+
+    /** Asks the replica to call {@link #mend}, on the outermost object. */
+    @InternalApi
+    protected final void requestMending() {
+        isMendingRequested = true;
+        if (parent != null) {
+            parent.requestMending();
+        }
+    }
+
+    /** Returns whether a join or a compaction has requested mending since the last call. */
+    @InternalApi
+    public final boolean takeMendingRequest() {
+        boolean isRequested = isMendingRequested;
+        isMendingRequested = false;
+        return isRequested;
+    }
+
+    /** Returns whether {@link #mend} may have something to do, here or in a child. */
+    @InternalApi
+    public boolean needsMending() {
+        return false;
+    }
+
+    /**
+     * A mutator that makes the changes which a join or a compaction has called for, since they need an event.
+     *
+     * @param isOwn selects the events for which this replica is responsible
+     */
+    @InternalApi
+    public void mend(Predicate<Dot> isOwn) {}
 
     @Override
     public void checkInvariants() {

@@ -5,6 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.DotStore.Owner;
@@ -103,6 +105,16 @@ public final class FieldObject<T extends CausalCrdt<S, C>, S extends DotStore<S>
     @Override
     public Object value() {
         return live().value();
+    }
+
+    @Override
+    public boolean needsMending() {
+        return live().needsMending();
+    }
+
+    @Override
+    public void mend(Predicate<Dot> isOwn) {
+        update(live -> live.mend(isOwn));
     }
 
     @Override

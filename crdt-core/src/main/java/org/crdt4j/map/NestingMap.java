@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -308,6 +311,28 @@ public abstract class NestingMap<K, T extends CausalCrdt<S, C>, S extends DotSto
             S kept = storeOf(compacted);
             return kept == entry.child() ? entry : new KeyStore<>(entry.alive(), kept);
         });
+    }
+
+    @InternalApi
+    @Override
+    public final boolean needsMending() {
+        return !keysToMend().isEmpty();
+    }
+
+    @InternalApi
+    @Override
+    public final void mend(Predicate<Dot> isOwn) {
+        keysToMend().forEach(key -> mutate(key, child -> child.mend(isOwn), false));
+    }
+
+    private List<K> keysToMend() {
+        List<K> keys = new ArrayList<>();
+        store().forEach((key, entry) -> {
+            if (child(key, entry.child()).needsMending()) {
+                keys.add(key);
+            }
+        });
+        return keys;
     }
 
     /* For an absent child, the change is that from or to the empty child. */

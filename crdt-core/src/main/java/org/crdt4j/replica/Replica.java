@@ -45,6 +45,7 @@ import org.crdt4j.replica.large.Assemblies;
 import org.crdt4j.replica.listen.Backlog;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.repair.ClockCorrection;
+import org.crdt4j.replica.repair.Mending;
 import org.crdt4j.replica.repair.Reconciliation;
 import org.crdt4j.replica.rights.Reclaiming;
 import org.crdt4j.replica.rights.RightsRequests;
@@ -103,6 +104,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private final Listeners listeners;
     private final Updates updates;
     private final Upkeep upkeep;
+    private final Mending mending;
     private final Expiry expiry;
     private final Reclaiming reclaiming;
     private final ClockCorrection clock;
@@ -155,6 +157,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         automation = newAutomation(builder);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         expiry = new Expiry(state, updates, journal, time, builder.timesToLive);
+        mending = new Mending(state, updates, listeners);
         upkeep = Upkeep.inOrder(
                 clock,
                 expiry,
@@ -165,6 +168,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 rights,
                 conflicts,
                 automation,
+                mending,
                 journal);
         Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
         objects = new LiveObjects(
@@ -265,6 +269,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 : new Recovery(state, protocol().synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);
+        mending.succeed(before);
         conflicts.check();
     }
 

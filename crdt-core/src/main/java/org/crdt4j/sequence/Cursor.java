@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A position between two elements of a {@link Text} or a {@link Sequence} that is not affected by edits elsewhere. It is an immutable
  * value: all replicas resolve it to the same position, and it can be sent and stored as a string.
  *
- * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. Once {@linkplain
- * Text#compact compaction} has dropped the element, the other neighbour is used, and after that the original index. Renew a cursor that is
- * stored for long.
+ * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. A {@linkplain
+ * Text#compact compaction} keeps the elements of the last 256 cursors that were made or resolved at this replica. Once it has dropped the
+ * element, the other neighbour is used, and after that the original index.
  */
 public final class Cursor {
 

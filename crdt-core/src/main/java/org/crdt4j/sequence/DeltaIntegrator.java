@@ -40,8 +40,21 @@ final class DeltaIntegrator {
         }
     }
 
+    /** Returns whether a delta has an element below the start that has another parent here. Such a delta cannot be joined in place. */
+    boolean isRaisedBy(Elements delta) {
+        for (Span span : delta.longestSpans()) {
+            if (span.parent() == null) {
+                Place place = order.find(span.origin(), span.first());
+                if (place == null ? waiting.has(span.name()) : !order.isTop(place)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Joins a partial delta, and returns whether anything changed. */
-    boolean join(Elements delta, JoinScope scope) {
+    boolean join(Elements delta, JoinScope scope, Orphans orphans) {
         inserter.begin();
         boolean changed = false;
         List<Span> unplaced = new ArrayList<>(0);
@@ -68,8 +81,8 @@ final class DeltaIntegrator {
         delta.removedElsewhere().forEachInterval(removing);
         Elements others = new Elements(content, unplaced, removing.absent());
         if (!others.isEmpty()) {
-            changed |= waiting.join(others, false, false, scope);
-            placeAll(others, scope.mine());
+            changed |= waiting.join(others, false, false, scope, orphans);
+            placeAll(others, scope.mine(), orphans);
         }
         return changed || removing.changed;
     }
@@ -142,7 +155,7 @@ final class DeltaIntegrator {
         return true;
     }
 
-    private void placeAll(Elements unplaced, DotCover seen) {
+    private void placeAll(Elements unplaced, DotCover seen, Orphans orphans) {
         Deque<Span> ready = new ArrayDeque<>();
         for (Span span : unplaced.spans()) {
             for (Span part : waiting.partsOf(span)) {
@@ -151,6 +164,7 @@ final class DeltaIntegrator {
                     ready.add(part);
                 } else if (seen.covers(parent) && waiting.find(parent.replica(), parent.counter()) == null) {
                     ready.add(part.belowStart());
+                    orphans.raisedHere().add(part.name());
                 } else {
                     hanging.computeIfAbsent(parent, key -> new ArrayList<>(1)).add(part.name());
                 }

@@ -6,6 +6,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public abstract sealed class EditableCrdt<S extends DotStore<S>, C> extends Caus
     /** Returns the delta of an edit that changes nothing. */
     final Causal<S> nothing() {
         return new Causal<>(store().bottom(), CausalContext.empty());
+    }
+
+    /** Returns whether this object belongs to a replica, which calls {@link #mend}. Only then is it safe to leave a replica out. */
+    final boolean isMended() {
+        return replicaContext() instanceof Tentative;
     }
 
     /** Returns the step in which edits are being recorded, if any. */

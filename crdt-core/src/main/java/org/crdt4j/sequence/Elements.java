@@ -23,7 +23,7 @@ final class Elements {
 
     /* Each element has a parent, a side, and either a value or the flag "removed". Spans do not overlap, but need not be maximal. An
      * element whose parent was forgotten becomes a right child of the start. That depends on the context, so it is part of the join: see
-     * raiseOrphans. */
+     * Orphans. If one side has an element below the start, so has the join. */
 
     private final Content content;
 
@@ -183,6 +183,10 @@ final class Elements {
         return span != null && number <= span.last() && span.origin().equals(origin) ? span : null;
     }
 
+    boolean has(@Nullable Dot name) {
+        return name != null && find(name.replica(), name.counter()) != null;
+    }
+
     private @Nullable Span floor(ReplicaId origin, long number) {
         if (changed != null) {
             Map.Entry<Dot, Span> before = changed.floorEntry(new Dot(origin, number));
@@ -211,11 +215,19 @@ final class Elements {
      * @param saysAll whether the other side is complete; otherwise elements that it omits are kept
      * @param isWhole whether at least one side is complete
      * @param scope what both sides have seen
+     * @param orphans decides on the elements that lose their parent
      * @return whether anything changed
      */
-    boolean join(Elements others, boolean saysAll, boolean isWhole, JoinScope scope) {
-        boolean isChanged = saysAll && forgetAbsentFrom(others, scope.theirs());
+    boolean join(Elements others, boolean saysAll, boolean isWhole, JoinScope scope, Orphans orphans) {
+        if (saysAll) {
+            forgetAbsentFrom(others, scope.theirs(), orphans);
+        }
+        boolean isChanged = false;
         for (Span span : others.spans()) {
+            if (span.parent() == null && raise(span.name())) {
+                orphans.raisedThere().add(span.name());
+                isChanged = true;
+            }
             isChanged |= add(span, scope.mine());
         }
         CausalContext before = isWhole ? removedElsewhere() : CausalContext.empty();
@@ -227,9 +239,20 @@ final class Elements {
         if (isWhole) {
             DotCover seen = scope.mine().or(scope.theirs());
             setRemovedElsewhere(without(removedElsewhere(), seen));
-            isChanged |= raiseOrphans(seen) || !before.equals(removedElsewhere());
+            isChanged |= orphans.settle(this, others, seen) || !before.equals(removedElsewhere());
         }
         return isChanged;
+    }
+
+    /* moves an element below the start, and returns whether it was present with another parent */
+    private boolean raise(Dot name) {
+        Span span = find(name.replica(), name.counter());
+        if (span == null || (span.first() == name.counter() && span.parent() == null)) {
+            return false;
+        }
+        cut(span, name.counter(), span.last(), false);
+        put(span.part(name.counter(), span.last(), content).belowStart());
+        return true;
     }
 
     private boolean add(Span span, DotCover seen) {
@@ -311,8 +334,7 @@ final class Elements {
         }
     }
 
-    private boolean forgetAbsentFrom(Elements others, DotCover theySaw) {
-        boolean isChanged = false;
+    private void forgetAbsentFrom(Elements others, DotCover theySaw, Orphans orphans) {
         for (Span span : spans()) {
             for (long low = span.first(); low <= span.last(); ) {
                 Span theirs = others.find(span.origin(), low);
@@ -325,14 +347,13 @@ final class Elements {
                         Span rest = find(span.origin(), low);
                         if (rest != null) {
                             cut(rest, low, high, false);
+                            orphans.forget(rest.part(low, high, content));
                         }
-                        isChanged = true;
                     }
                 }
                 low = high + 1;
             }
         }
-        return isChanged;
     }
 
     private static CausalContext without(CausalContext names, DotCover seen) {
@@ -353,19 +374,6 @@ final class Elements {
             }
         });
         return names.minus(covered.snapshot());
-    }
-
-    /* moves elements whose parent was seen and is gone below the start */
-    private boolean raiseOrphans(DotCover seen) {
-        List<Span> orphans = new ArrayList<>();
-        for (Span span : spans()) {
-            Dot parent = span.parent();
-            if (parent != null && seen.covers(parent) && find(parent.replica(), parent.counter()) == null) {
-                orphans.add(span);
-            }
-        }
-        orphans.forEach(span -> put(span.belowStart()));
-        return !orphans.isEmpty();
     }
 
     /** Returns whether a replica has seen neither any of these elements nor any of their parents. */
@@ -397,22 +405,30 @@ final class Elements {
         return removed.snapshot();
     }
 
-    /** Returns the elements that a peer has not seen, and all removals. */
+    /**
+     * Returns the elements that a peer has not seen, and those that it may have in another form: the removed ones, whose parents a
+     * compaction may have changed, and the children of the start if there are several, since they may have been raised.
+     */
     Elements since(DotCover seen) {
+        List<Span> all = merged();
+        boolean hasRaised = all.stream().filter(span -> span.parent() == null).count() > 1;
         List<Span> unseen = new ArrayList<>();
-        MutableCausalContext removed = new MutableCausalContext(removedElsewhere());
-        for (Span span : spans()) {
+        for (Span span : all) {
+            if (span.isRemoved()) {
+                unseen.add(span);
+                continue;
+            }
             for (long low = span.first(); low <= span.last(); ) {
                 long high = seen.alikeUntil(span.origin(), low, span.last());
                 if (!seen.covers(span.origin(), low)) {
                     unseen.add(span.part(low, high, content));
-                } else if (span.isRemoved()) {
-                    removed.addInterval(span.origin(), low, high);
+                } else if (hasRaised && low == span.first() && span.parent() == null) {
+                    unseen.add(span.part(low, low, content));
                 }
                 low = high + 1;
             }
         }
-        return new Elements(content, unseen, removed.snapshot());
+        return new Elements(content, unseen, removedElsewhere());
     }
 
     /** Returns the elements in a window, and all removals of absent elements. */

@@ -83,7 +83,7 @@ record MarkChange(List<Replaced> replaced, Set<String> written) implements Step.
             Mark mark = store.marks().containsKey(write.key()) ? null : old.placedIn(order);
             if (mark != null) {
                 reversal.moved(write.key(), write.mark(), mark);
-                reverted.put(write.key(), DotFun.of(context.nextDot(), new Stamped<>(write.time(), mark)));
+                reverted.put(write.key(), write.again(mark, context));
             }
         }
         return reverted;

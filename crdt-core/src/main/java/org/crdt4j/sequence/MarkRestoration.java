@@ -36,13 +36,14 @@ final class MarkRestoration {
             Mark mark = MarkEnds.canPlace(write.mark(), order) ? placed(write) : null;
             if (mark != null && !mark.equals(MarkEnds.atVisible(write.mark(), order))) {
                 reversal.moved(write.key(), write.mark(), mark);
-                writes.put(write.key(), DotFun.of(context.nextDot(), new Stamped<>(write.time(), mark)));
+                writes.put(write.key(), write.again(mark, context));
             }
         }
         return writes;
     }
 
-    private Set<String> affectedKeys() {
+    /** Returns the keys of the marks that may have to be moved. */
+    Set<String> affectedKeys() {
         MarkRanges ranges = MarkRanges.of(store);
         Names originals = reversal.own.old();
         Set<String> keys = new HashSet<>(ranges.index().keysAt(originals));

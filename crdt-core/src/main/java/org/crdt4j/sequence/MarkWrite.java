@@ -9,6 +9,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.Stamped;
+import org.crdt4j.crdt.ReplicaContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,11 @@ record MarkWrite(String key, Dot dot, HybridTimestamp time, Mark mark) implement
         }
         Collections.sort(writes);
         return writes;
+    }
+
+    /** Returns a new write of this mark with other ends. It keeps its time, so later marks still win. */
+    DotFun<Stamped<Mark>> again(Mark moved, ReplicaContext context) {
+        return DotFun.of(context.nextDot(), new Stamped<>(time, moved));
     }
 
     /* two keys have the same dot only if a faulty replica has sent them */

@@ -136,15 +136,20 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
 
     private Causal<DotMap<String, DotFun<Item<E>>>> insert(int index, E value) {
         HybridTimestamp time = replicaContext().nextTimestamp(HybridTimestamp.ZERO);
+        long previous = previousEvent();
         Dot event = replicaContext().nextDot();
-        Stamped<Position> place = new Stamped<>(time, placeAt(index, event));
+        Stamped<Position> place = new Stamped<>(time, placeAt(index, event, previous));
         return write(event.toString(), event, new Item<>(new Stamped<>(time, value), place));
     }
 
-    private Position placeAt(int index, Dot event) {
+    private long previousEvent() {
+        return replicaContext().context().max(replicaContext().replica());
+    }
+
+    private Position placeAt(int index, Dot event, long previous) {
         Position left = index == 0 ? null : items().place(index - 1);
         Position right = index == size() ? null : items().place(index);
-        return Position.between(left, right, event);
+        return Position.between(left, right, event, previous);
     }
 
     /**
@@ -178,8 +183,9 @@ public final class MovableList<E> extends EditableCrdt<DotMap<String, DotFun<Ite
         String key = items().key(from);
         Item<E> before = item(key);
         HybridTimestamp time = timeAfter(before.place());
+        long previous = previousEvent();
         Dot event = replicaContext().nextDot();
-        Stamped<Position> place = new Stamped<>(time, placeAt(from < to ? to + 1 : to, event));
+        Stamped<Position> place = new Stamped<>(time, placeAt(from < to ? to + 1 : to, event, previous));
         return write(key, event, new Item<>(before.value(), place));
     }
 

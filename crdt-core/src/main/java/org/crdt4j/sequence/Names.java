@@ -21,6 +21,10 @@ record Names(List<Range> ranges) {
             return first + length - 1;
         }
 
+        Dot name() {
+            return new Dot(origin, first);
+        }
+
         Range upTo(long high) {
             return high >= last() ? this : new Range(origin, first, (int) (high - first) + 1);
         }
@@ -71,6 +75,18 @@ record Names(List<Range> ranges) {
                 low = high + 1;
             }
         }
+    }
+
+    /** Returns those of these elements that are visible in an order, as ranges that are each in one of its runs. */
+    List<Range> visibleIn(Order order) {
+        List<Range> visible = new ArrayList<>();
+        forEachRun(order, (place, count) -> {
+            if (place != null && !order.isRemoved(place)) {
+                Run run = order.run(place);
+                visible.add(new Range(run.origin(), run.first() + place.offset(), count));
+            }
+        });
+        return visible;
     }
 
     Names and(Names others) {

@@ -32,6 +32,9 @@ final class Order {
 
     private final LastEdit last;
 
+    /** Counts the removals of runs, so that a compaction can tell whether there may be much to drop. */
+    long removals;
+
     /** What a rich text has derived from this order. Copies inherit it, since an order only gains elements and never rearranges them. */
     transient volatile @Nullable Object derived;
 
@@ -56,6 +59,7 @@ final class Order {
         recent = other.recent;
         recentRun = other.recentRun;
         last = other.last.copy();
+        removals = other.removals;
         derived = other.derived;
         /* built for the original, or each short-lived copy would build its own */
         names = other.isShort() ? null : other.names();
@@ -303,6 +307,17 @@ final class Order {
         return place.offset() == 0 ? leaves.get(place.leaf()).leftOf(place.run()) : Authors.START;
     }
 
+    /** Returns whether an element is present and visible. */
+    boolean shows(Dot name) {
+        Place place = find(name.replica(), name.counter());
+        return place != null && !isRemoved(place);
+    }
+
+    /** Returns whether an element is a child of the start. */
+    boolean isTop(Place place) {
+        return under(place) == Authors.START && leftOf(place) == Authors.START;
+    }
+
     boolean isRemoved(Place place) {
         return leaves.get(place.leaf()).isRemoved(place.run());
     }
@@ -408,6 +423,8 @@ final class Order {
     void insert(@Nullable Place before, long name, int count, long under, long leftOf, @Nullable Object units) {
         if (count > 0) {
             Math.addExact(leaves.length(), count);
+        } else {
+            removals++;
         }
         if (leaves.size() == 0) {
             leaves.add(new Leaf(key, nextId++, content, LeafPacker.FIRST_ROOM));
@@ -454,6 +471,7 @@ final class Order {
     private void remove(int at, int run, int offset, int count, int before, int index) {
         Leaf leaf = leaves.editable(at, key);
         leaf.remove(run, offset, count, before);
+        removals++;
         leaves.grow(-count);
         recent = at;
         recentRun = run;

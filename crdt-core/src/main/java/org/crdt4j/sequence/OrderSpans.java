@@ -17,7 +17,7 @@ final class OrderSpans {
         return of(order, others, DotCover.NONE);
     }
 
-    /** Does the same, but omits the visible runs that a peer has seen entirely. */
+    /** Does the same, but omits the visible runs that a peer has seen entirely, except the children of the start. */
     static Elements of(Order order, Elements others, DotCover seen) {
         List<Span> spans = new ArrayList<>(others.spans());
         Authors authors = order.authors();
@@ -30,7 +30,8 @@ final class OrderSpans {
                 long name = leaf.name(run);
                 if (!leaf.isRemoved(run)) {
                     shown += length;
-                    if (isSeen(authors.origin(name), Authors.numberOf(name), length, seen)) {
+                    boolean isTop = leaf.under(run) == Authors.START && leaf.leftOf(run) == Authors.START;
+                    if (!isTop && isSeen(authors.origin(name), Authors.numberOf(name), length, seen)) {
                         continue;
                     }
                     units = order.content.make(length);

@@ -3,6 +3,8 @@ package org.crdt4j.sequence;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -14,6 +16,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +74,9 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         }
         Step step = step();
         if (step != null) {
-            step.add(Removed.from(order(), from, to));
+            Removed removed = Removed.from(order(), from, to);
+            store().tombstones().keepForUndo(removed.names());
+            step.add(removed);
         }
         long event = replicaContext().nextEvent();
         SequenceStore changed = store().editable(owner());
@@ -151,7 +156,8 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     /** Reverts a change that was made in this object or in another copy of it. */
     @Override
     final @Nullable Renaming revert(Step.Change change, Reversal reversal) {
-        if (!(change instanceof Step.Spliced spliced)) {
+        Renaming putBack = store().tombstones().putBack();
+        if (!((putBack == null ? change : change.renamed(putBack)) instanceof Step.Spliced spliced)) {
             throw Step.foreign();
         }
         AtomicReference<@Nullable Renaming> renaming = new AtomicReference<>();
@@ -162,18 +168,24 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     @Override
     public final Cursor cursor(int index) {
         checkPlace(index);
-        return Cursors.around(order(), index, index, false);
+        return kept(Cursors.around(order(), index, index, false));
     }
 
     @Override
     public final Cursor cursorBefore(int index) {
         checkPlace(index);
-        return Cursors.around(order(), index, index, true);
+        return kept(Cursors.around(order(), index, index, true));
     }
 
     @Override
     public final int indexOf(Cursor cursor) {
-        return settled(Cursors.indexOf(order(), cursor));
+        Renaming putBack = store().tombstones().putBack();
+        return settled(Cursors.indexOf(order(), kept(putBack == null ? cursor : putBack.of(cursor))));
+    }
+
+    private Cursor kept(Cursor cursor) {
+        store().tombstones().keepFor(cursor);
+        return cursor;
     }
 
     /** Refuses an index that is not a valid position. */
@@ -213,9 +225,73 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
 
     @Override
     protected final SequenceStore compact(SequenceStore present, VersionVector stable, Owner editor) {
-        CausalContext seen =
-                SequenceOperation.eventsIn(replicaContext().context().snapshot());
-        return present.compacted(seen, CausalContext.of(stable), CausalContext.empty());
+        return present.compacted(replicaContext(), stable, Stability.of(stable), CausalContext::empty);
+    }
+
+    @InternalApi
+    @Override
+    protected final SequenceStore compact(SequenceStore present, Stability stability, Owner editor) {
+        if (!isMended()) {
+            return stability.isFinal() ? compact(present, stability.seenByAll(), editor) : present;
+        }
+        return present.compacted(replicaContext(), stability.seenByActive(), stability, CausalContext::empty);
+    }
+
+    @InternalApi
+    @Override
+    public final boolean needsMending() {
+        return store().hasStrays();
+    }
+
+    @InternalApi
+    @Override
+    public final void mend(Predicate<Dot> isOwn) {
+        store().takeStrays().forEach(strays -> mend(strays, isOwn));
+    }
+
+    /** Announces raised elements, and puts back those of this replica. Returns their new names. */
+    final Renaming mend(Strays strays, Predicate<Dot> isOwn) {
+        announce(strays.announcement(store()));
+        Renaming renaming = new Renaming();
+        for (Strays.Group group : strays.groupsIn(order())) {
+            List<Names.Range> own = group.names().ranges().stream()
+                    .filter(range -> isOwn.test(range.name()))
+                    .toList();
+            if (!own.isEmpty() && !group.isInPlace(order())) {
+                renaming.add(putBack(new Names(own), group));
+            }
+        }
+        if (!renaming.isEmpty()) {
+            store().tombstones().notePutBack(renaming);
+        }
+        return renaming;
+    }
+
+    private void announce(List<Span> raised) {
+        if (raised.isEmpty()) {
+            return;
+        }
+        Content content = store().content();
+        SequenceStore said = SequenceStore.of(new Elements(content, raised, CausalContext.empty()), content, true);
+        CausalContext names = CausalContext.of(said);
+        SequenceStore joined =
+                join(store(), said, new JoinScope(replicaContext().seen(), names, owner()));
+        commit(joined, said, names.join(CausalContext.of(replicaContext().nextDot())));
+    }
+
+    private Renaming putBack(Names names, Strays.Group group) {
+        int count = names.ranges().stream().mapToInt(Names.Range::length).sum();
+        Object units = store().content().make(count);
+        int done = 0;
+        for (Names.Range range : names.visibleIn(order())) {
+            int from = order().indexOf(order().get(range.name()));
+            System.arraycopy(order().units(from, from + range.length()), 0, units, done, range.length());
+            removeUnits(from, from + range.length());
+            done += range.length();
+        }
+        int index = group.indexIn(order());
+        insertUnits(index, units);
+        return new Renaming(names, Names.in(order(), index, index + count), false);
     }
 
     @Override

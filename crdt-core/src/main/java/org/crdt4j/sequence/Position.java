@@ -35,6 +35,17 @@ public final class Position implements Comparable<Position> {
     /* the usual distance between two numbers in a ladder, which can be halved this many times */
     private static final long RUNG = 1L << 32;
 
+    /* A path below a neighbour is longer than the neighbour's, so paths would grow with every round of moves. Beyond these lengths the
+     * shortest path in the gap is taken instead. It may be interleaved with concurrent ones, so items in a row are allowed more. */
+    private static final int LONG = 2;
+    private static final int LONG_IN_A_ROW = 64;
+
+    /* the distance of such a path's number from its neighbour's, if nothing limits it; beyond the events of a run */
+    private static final long STRIDE = 1L << 30;
+
+    /* an item is in a row if its neighbour is by the replica's previous event on the object, or at most this much earlier */
+    private static final int ROW = 2;
+
     /**
      * A step of a path.
      *
@@ -92,8 +103,52 @@ public final class Position implements Comparable<Position> {
      * @param left the position before it, null for the start
      * @param right the position after it, null for the end
      * @param event a new event
+     * @param previous the number of the same replica's previous event on this object
      */
-    static Position between(@Nullable Position left, @Nullable Position right, Dot event) {
+    static Position between(@Nullable Position left, @Nullable Position right, Dot event, long previous) {
+        Position found = attached(left, right, event);
+        long latest = Math.max(ownNumber(left, event), ownNumber(right, event));
+        boolean isInRow = latest >= 0 && previous - latest <= ROW;
+        boolean continuesRun = !found.last().first.equals(event);
+        if (found.path.size() <= (isInRow ? LONG_IN_A_ROW : LONG) || (isInRow && continuesRun)) {
+            return found;
+        }
+        Step end = Step.of(found.last().right, event);
+        for (int depth = 0; depth + 2 <= found.path.size(); depth++) {
+            Position shorter = left == null ? null : left.halfway(depth, true, right, end);
+            if (shorter == null && right != null) {
+                shorter = right.halfway(depth, false, left, end);
+            }
+            if (shorter != null) {
+                return shorter;
+            }
+        }
+        return found;
+    }
+
+    /** Returns a position on one side of this one that has another number in one of its steps; null if the limit leaves no room there. */
+    private @Nullable Position halfway(int depth, boolean right, @Nullable Position limit, Step end) {
+        Step own = depth < path.size() ? path.get(depth) : null;
+        if (own == null || !own.isBeyondFirst(0, LANE - 1)) {
+            return null;
+        }
+        long bound = own.right == right
+                ? Math.min(own.number + 2 * STRIDE, own.first.counter() + LANE)
+                : Math.max(own.number - 2 * STRIDE, own.first.counter());
+        Step other = limit == null || limit.path.size() <= depth ? null : limit.path.get(depth);
+        if (limit != null
+                && other != null
+                && other.right == own.right
+                && other.first.equals(own.first)
+                && limit.path.subList(0, depth).equals(path.subList(0, depth))) {
+            bound = Math.min(other.number, own.first.counter() + LANE);
+        }
+        long number = own.number + (bound - own.number) / 2;
+        Position middle = branch(depth, own.numbered(number), end);
+        return number != own.number && isBetween(middle, right, limit) ? middle : null;
+    }
+
+    private static Position attached(@Nullable Position left, @Nullable Position right, Dot event) {
         /* a position that is attached to the replica's latest one is not separated from it by concurrent inserts */
         Position found = null;
         if (left != null && ownNumber(left, event) > ownNumber(right, event)) {

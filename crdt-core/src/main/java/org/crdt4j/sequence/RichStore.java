@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -15,6 +18,7 @@ import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Stamped;
@@ -70,7 +74,56 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
 
     @Override
     public RichStore join(RichStore other, JoinScope scope) {
-        return with(text.join(other.text, scope), joinMarks(other.marks, scope));
+        DotMap<String, DotFun<Stamped<Mark>>> joinedMarks = joinMarks(other.marks, scope);
+        if (!scope.offersMending()) {
+            return with(text.join(other.text, scope), joinedMarks);
+        }
+        RichStore joined = with(text.join(other.text, scope, () -> endsOf(joinedMarks)), joinedMarks);
+        if (!joinedMarks.isEmpty()) {
+            joined.noteChangeFrom(this, !other.text.isPartial(), scope);
+        }
+        return joined;
+    }
+
+    private void noteChangeFrom(RichStore before, boolean isRebuilt, JoinScope scope) {
+        MarkCollector collector = collector();
+        boolean[] isDue = {collector.hasOpenRequests()};
+        if (isRebuilt) {
+            collector.invalidate();
+        }
+        if (before.marks != marks) {
+            collector.note(before.marks, marks);
+            DotCover seen = scope.mine().or(scope.theirs());
+            before.marks.forEachDifference(marks, (key, old, now) -> {
+                if (now == null) {
+                    text.tombstones().invalidate(); // the ends of the mark may be dropped
+                }
+                MarkWrite.under(key, now).forEach(write -> isDue[0] |= MarkRequests.needsAttention(write, text, seen));
+            });
+        }
+        if (isDue[0]) {
+            collector.requestMending();
+            scope.requestMending();
+        }
+    }
+
+    MarkCollector collector() {
+        return text.tombstones().marks();
+    }
+
+    /** Returns the characters at which marks begin and end, including the collected marks that an undo may restore. */
+    CausalContext endsOf(DotMap<String, DotFun<Stamped<Mark>>> all) {
+        List<MarkWrite> writes = new ArrayList<>(collector().collected().values());
+        all.forEach((key, each) -> writes.addAll(MarkWrite.under(key, each)));
+        Set<Dot> names = new TreeSet<>();
+        for (MarkWrite write : writes) {
+            names.add(write.mark().first());
+            names.add(
+                    Objects.requireNonNullElse(write.mark().end(), write.mark().first()));
+        }
+        MutableCausalContext ends = new MutableCausalContext();
+        names.forEach(name -> ends.add(name.replica(), name.counter()));
+        return ends.snapshot();
     }
 
     /* Only the marks of a delta are edited in place, so a MarkIndex recognises the version that it was made for by its identity. */
@@ -82,7 +135,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         if (marks.isPartial() && other.isPartial()) {
             return marks.join(other, scope);
         }
-        JoinScope copying = new JoinScope(scope.mine(), scope.theirs(), null);
+        JoinScope copying = scope.withoutOwner();
         DotMap<String, DotFun<Stamped<Mark>>> joined = marks.join(other, copying);
         if (copying.changed()) {
             scope.markChanged();

@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
@@ -22,7 +25,9 @@ import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.RichTextChange;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.TextChange;
+import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +141,9 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
 
     private Causal<RichStore> committed(RichStore before, RichStore after, RichStore said, CausalContext context) {
         Causal<RichStore> delta = commit(after, said, context);
+        if (step() != null) {
+            after.collector().keepForUndo();
+        }
         if (isObserved()) {
             report(change(before, after));
         }
@@ -309,6 +317,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     Renaming revert(Step.Change change, Reversal reversal) {
         AtomicReference<@Nullable Renaming> renaming = new AtomicReference<>();
         if (change instanceof MarkChange marks) {
+            rewrite(new MarkRevival(store(), reversal, replicaContext()).before(marks));
             Map<String, DotFun<Stamped<Mark>>> reverted = marks.reverted(store(), replicaContext(), reversal);
             if (!reverted.isEmpty()) {
                 record(reversal.reverse, () -> replace(reverted));
@@ -323,12 +332,8 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
 
     @Override
     void complete(Reversal reversal) {
-        if (reversal.own.isEmpty() || store().marks().isEmpty()) {
-            return;
-        }
-        Map<String, DotFun<Stamped<Mark>>> moved = new MarkRestoration(store(), reversal).writes(replicaContext());
-        if (!moved.isEmpty()) {
-            record(null, () -> replace(moved));
+        if (!reversal.own.isEmpty()) {
+            rewrite(new MarkRevival(store(), reversal, replicaContext()).afterRestoring());
         }
     }
 
@@ -385,18 +390,84 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     /** Keeps the characters at which marks begin and end. */
     @Override
     protected RichStore compact(RichStore present, VersionVector stable, Owner editor) {
-        MutableCausalContext ends = new MutableCausalContext();
-        present.marks()
-                .forEach((key, marks) -> marks.values().forEach(stamped -> {
-                    Mark mark = Objects.requireNonNull(stamped.value());
-                    ends.add(mark.first().replica(), mark.first().counter());
-                    if (mark.end() != null) {
-                        ends.add(mark.end().replica(), mark.end().counter());
-                    }
-                }));
-        SequenceStore text = present.text()
-                .compacted(replicaContext().context().snapshot(), CausalContext.of(stable), ends.snapshot());
+        return compactText(present, stable, Stability.of(stable));
+    }
+
+    @InternalApi
+    @Override
+    protected RichStore compact(RichStore present, Stability stability, Owner editor) {
+        if (!isMended()) {
+            return stability.isFinal() ? compact(present, stability.seenByAll(), editor) : present;
+        }
+        /* the undo of an older version needs the marks of deleted text */
+        if (!present.marks().isEmpty()
+                && (stability.isFinal() || stability.areAllCurrent())
+                && present.collector()
+                        .search(present, replicaContext().context().snapshot(), stability)) {
+            requestMending();
+        }
+        return compactText(present, stability.seenByActive(), stability);
+    }
+
+    private RichStore compactText(RichStore present, VersionVector stable, Stability stability) {
+        SequenceStore text =
+                present.text().compacted(replicaContext(), stable, stability, () -> present.endsOf(present.marks()));
         return text == present.text() ? present : new RichStore(text, present.marks());
+    }
+
+    @InternalApi
+    @Override
+    public boolean needsMending() {
+        return store().text().hasStrays()
+                || (!store().marks().isEmpty() && store().collector().isMendingDue());
+    }
+
+    @InternalApi
+    @Override
+    public void mend(Predicate<Dot> isOwn) {
+        store().text().takeStrays().forEach(strays -> mend(strays, isOwn));
+        MarkCollector collector = store().collector();
+        Set<Dot> settled = collector.takeSettled();
+        MarkRequests requests = new MarkRequests(store(), replicaContext());
+        rewrite(requests.writes());
+        collector.setOpenRequests(requests.areOpen());
+        if (!settled.isEmpty()) {
+            collect(MarkRequests.obsoleteIn(store(), write -> settled.contains(write.dot())));
+        }
+    }
+
+    private void mend(Strays strays, Predicate<Dot> isOwn) {
+        Renaming putBack = new Renaming();
+        edit(text -> putBack.add(text.mend(strays, isOwn)));
+        Map<String, DotFun<Stamped<Mark>>> moved = new HashMap<>();
+        strays.follow(
+                store(), putBack, isOwn, (write, mark) -> moved.put(write.key(), write.again(mark, replicaContext())));
+        rewrite(moved);
+    }
+
+    private void collect(Set<String> obsolete) {
+        Map<String, DotFun<Stamped<Mark>>> writes = new HashMap<>();
+        obsolete.forEach(key -> writes.put(key, DotFun.empty()));
+        if (!obsolete.stream().allMatch(MarkRequests::isNotice)) {
+            writes.put(MarkRequests.COLLECTED, MarkRequests.notice(replicaContext()));
+        }
+        rewrite(writes);
+        store().text().tombstones().invalidate();
+    }
+
+    /* makes writes that are no step of a history */
+    private void rewrite(Map<String, DotFun<Stamped<Mark>>> writes) {
+        if (writes.isEmpty()) {
+            return;
+        }
+        RichStore before = store();
+        record(null, () -> replace(writes));
+        MarkCollector collector = store().collector();
+        Map<String, MarkWrite> collected = collector.collected();
+        if (!collected.isEmpty() && replicaContext() instanceof Tentative update) {
+            update.onRollback(() -> collector.restore(collected));
+        }
+        collector.note(before.marks(), store().marks());
     }
 
     @Override

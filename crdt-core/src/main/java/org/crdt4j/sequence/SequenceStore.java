@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -17,6 +19,10 @@ import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.SmallCover;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.crdt.Stability;
+import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +56,9 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         private volatile @Nullable SequenceStore arranged;
         private @Nullable DeltaIntegrator integrator;
 
-        /* a hint for the next compaction, which remains valid after any change */
-        private @Nullable Settling settling;
+        /* passed on to later versions; neither is a part of the value */
+        private @Nullable Tombstones tombstones;
+        private List<Strays> strays = List.of();
 
         Body(@Nullable Order order, boolean partial, @Nullable Owner owner) {
             this.order = order;
@@ -62,9 +69,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
 
     /* shared by all deltas with a single change, and never modified */
     private static final Body OF_ONE_CHANGE = new Body(null, true, null);
-
-    /** The elements that were removed at a version. Once that version is stable, no further insert can have one of them as its parent. */
-    private record Settling(CausalContext seen, CausalContext removed) {}
 
     private SequenceStore(
             Content content, Elements elements, @Nullable Order order, boolean partial, @Nullable Owner owner) {
@@ -149,7 +153,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             Elements rest =
                     builder.waiting(Elements.ofRemoved(content, elements().removedElsewhere()));
             known = new SequenceStore(content, rest, made, false, null);
-            known.settlingLike(this);
             if (body != OF_ONE_CHANGE) {
                 body.arranged = known;
             }
@@ -182,39 +185,80 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     SequenceStore editable(@Nullable Owner editor) {
         return body.order != null && editor != null && body.owner == editor
                 ? this
-                : new SequenceStore(content, waiting().copy(), order().copy(), false, editor).settlingLike(this);
+                : new SequenceStore(content, waiting().copy(), order().copy(), false, editor).after(this);
     }
 
     /**
-     * Returns this store without the elements that have no remaining descendants and whose removal is stable.
+     * Returns this store without the removed elements that are no longer needed.
      *
-     * @param seen the context of this replica
+     * @param context the context of the live object
      * @param stable the events that all replicas have seen
      * @param needed elements that must be kept
      */
-    SequenceStore compacted(CausalContext seen, CausalContext stable, CausalContext needed) {
-        Settling before = body.settling;
-        boolean isQuiet = stable.covers(seen);
-        if (!isQuiet && before != null && !stable.covers(before.seen)) {
+    SequenceStore compacted(
+            ReplicaContext context, VersionVector stable, Stability stability, Supplier<CausalContext> needed) {
+        if (body.partial || isEmpty()) {
             return this;
         }
+        CausalContext seen = SequenceOperation.eventsIn(context.context().snapshot());
+        CausalContext droppable = tombstones()
+                .droppable(order(), seen, CausalContext.of(stable), context instanceof Tentative, stability);
+        if (droppable.isEmpty()) {
+            return this;
+        }
+        droppable = droppable.minus(needed.get());
         Elements present = all();
-        CausalContext removed = present.removed();
-        SequenceStore smaller = this;
-        CausalContext settled = isQuiet ? removed : before == null ? CausalContext.empty() : before.removed;
-        if (!settled.isEmpty()) {
-            Elements left = TombstoneCollector.in(present, content, settled.minus(needed));
-            smaller = left == present ? this : of(left, content, body.partial);
+        List<Span> spans = present.merged();
+        stability.spent(spans.size());
+        List<Span> left = TombstoneCollector.withoutLeaves(spans, droppable, content);
+        if (stability.areAllCurrent()) {
+            left = TombstoneCollector.withShortChains(left, droppable);
         }
-        if (smaller.body != OF_ONE_CHANGE) {
-            smaller.body.settling = removed.isEmpty() ? null : new Settling(seen, removed);
+        if (left.equals(spans)) {
+            return this;
         }
+        Elements rest = new Elements(content, left, present.removedElsewhere());
+        tombstones().noteLeft(rest);
+        SequenceStore smaller = of(rest, content, false).arranged().after(this);
+        smaller.order().removals = order().removals;
         return smaller;
     }
 
-    private SequenceStore settlingLike(SequenceStore before) {
-        body.settling = before.body.settling;
+    /** Returns what this store and its other versions remember for compactions. */
+    Tombstones tombstones() {
+        Tombstones known = body.tombstones;
+        if (known == null) {
+            known = new Tombstones();
+            if (!body.partial && !isEmpty()) { // all new sequences share one empty store
+                body.tombstones = known;
+            }
+        }
+        return known;
+    }
+
+    /* An edit of a copy, as in a transaction, has to reach the tombstones of the original, so they are created here at the latest. */
+    private SequenceStore after(SequenceStore before) {
+        body.tombstones = before.body.partial || before.isEmpty() ? null : before.tombstones();
+        body.strays = before.body.strays;
         return this;
+    }
+
+    boolean hasStrays() {
+        return !body.strays.isEmpty();
+    }
+
+    /** Returns what joins have raised since the last call, the latest first. */
+    List<Strays> takeStrays() {
+        List<Strays> taken = body.strays;
+        if (!taken.isEmpty()) {
+            body.strays = List.of();
+        }
+        return taken;
+    }
+
+    private void note(Strays strays, JoinScope scope) {
+        body.strays = Stream.concat(Stream.of(strays), body.strays.stream()).toList();
+        scope.requestMending();
     }
 
     @Override
@@ -247,6 +291,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
 
     @Override
     public SequenceStore join(SequenceStore other, JoinScope scope) {
+        return join(other, scope, CausalContext::empty);
+    }
+
+    /** Joins another store, and keeps some removed elements even if that has dropped them. */
+    SequenceStore join(SequenceStore other, JoinScope scope, Supplier<CausalContext> needed) {
         if (this == other) {
             return this;
         }
@@ -255,34 +304,57 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         }
         if (isEmpty() && !other.body.partial && !other.isEmpty() && other.all().isUnknownTo(scope.mine())) {
             scope.markChanged();
-            return other;
+            /* a new object, since the other store may belong to another replica, with its own cursors and compactions */
+            SequenceStore same = Objects.requireNonNullElse(other.body.arranged, other);
+            return new SequenceStore(content, same.elements(), same.body.order, false, null);
         }
-        return joinAll(other, scope);
+        Tombstones known = body.tombstones;
+        Supplier<CausalContext> wanted =
+                () -> known == null ? needed.get() : needed.get().join(known.inUse());
+        return joinAll(other, scope, new Orphans(content, wanted, known != null && known.areMany()));
     }
 
-    private SequenceStore joinAll(SequenceStore other, JoinScope scope) {
-        boolean isOwn = body.order == null && scope.owner() != null && body.owner == scope.owner();
+    private SequenceStore joinAll(SequenceStore other, JoinScope scope, Orphans orphans) {
+        /* mending needs the order before the join */
+        boolean isOwn =
+                body.order == null && scope.owner() != null && body.owner == scope.owner() && !scope.offersMending();
         Elements joined = isOwn ? elements() : body.order == null ? elements().copy() : all();
         boolean isWhole = !body.partial || !other.body.partial;
-        boolean changed = joined.join(other.all(), !other.body.partial, isWhole, scope);
+        boolean changed = joined.join(other.all(), !other.body.partial, isWhole, scope, orphans);
         if (changed) {
             scope.markChanged();
         }
         if (isOwn && body.partial != isWhole) {
             body.arranged = null;
+            tombstones().invalidate();
             return this;
         }
-        return changed || body.partial == isWhole
-                ? new SequenceStore(content, joined, null, !isWhole, scope.owner()).settlingLike(this)
-                : this;
+        if (!changed && body.partial != isWhole) {
+            return this;
+        }
+        SequenceStore result = new SequenceStore(content, joined, null, !isWhole, scope.owner()).after(this);
+        if (result.body.tombstones != null) {
+            result.body.tombstones.invalidate();
+        }
+        if (scope.offersMending() && orphans.hasDisplaced() && !result.isEmpty()) {
+            result.note(Strays.of(order(), joined, orphans), scope);
+        }
+        return result;
     }
 
     private SequenceStore integrate(SequenceStore delta, JoinScope scope) {
         SequenceStore target = editable(scope.owner());
-        boolean changed = target.integrator().join(delta.elements(), scope);
+        Orphans orphans = new Orphans(content);
+        if (target.integrator().isRaisedBy(delta.elements())) {
+            return joinAll(delta, scope, orphans);
+        }
+        boolean changed = target.integrator().join(delta.elements(), scope, orphans);
+        if (scope.offersMending() && !orphans.raisedHere().isEmpty()) {
+            target.note(Strays.onArrival(orphans), scope);
+        }
         if (target.integrator().isSlow()) {
             scope.markChanged();
-            return of(target.all(), content, false).settlingLike(target).joinAll(delta, scope);
+            return of(target.all(), content, false).after(target).joinAll(delta, scope, new Orphans(content));
         }
         if (changed) {
             scope.markChanged();
@@ -311,7 +383,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return span != null && integrator().insert(span, seen);
     }
 
-    /** Returns the elements that a peer has not seen, and the names of all removed ones: a store does not record who has seen a removal. */
+    /** Returns the elements that a peer has not seen, and all removed ones: a store does not record who has seen a removal. */
     @Override
     public SequenceStore since(DotCover seen) {
         Elements candidates = body.order == null ? elements() : OrderSpans.of(body.order, elements(), seen);

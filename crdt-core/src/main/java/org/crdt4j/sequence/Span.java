@@ -130,7 +130,11 @@ record Span(
     }
 
     Span belowStart() {
-        return new Span(origin, first, length, null, false, units);
+        return below(null, false);
+    }
+
+    Span below(@Nullable Dot other, boolean isLeft) {
+        return new Span(origin, first, length, other, isLeft, units);
     }
 
     /** Joins spans that continue each other into one of a given length. */

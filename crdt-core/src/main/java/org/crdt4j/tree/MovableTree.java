@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -8,9 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.tree.Branch.Node;
@@ -41,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * the first call of {@link #size} take O(nodes), later calls O(1). Receiving an operation takes O(1). Received operations take effect at the next query, or
  * immediately if there is an observer. This takes O(depth) for each of them and for all operations in the log that are later than the
  * earliest one received, which are undone and redone. So a hundred late operations cost hardly more than one if there is no query in
- * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}. Ids need
+ * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}; a replica that compacts
+ * by itself keeps those of the last 35 days. Ids need
  * {@code equals} and {@code hashCode}; ids and names must be immutable. Not thread-safe.
  *
  * <p>Kleppmann, Mulligan, Gomes, Beresford, "A highly-available move operation for replicated trees", 2021.
@@ -71,6 +76,9 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
     private static final OpType<MovableTree<Object, Object>, TreeOperation<Object, Object>, TreeState<Object, Object>>
             TYPE = new OpType<>(
                     "movable-tree", TreeState.bottom(), MovableTree::new, TreeOperation.format(), TreeState.format());
+
+    /* the time before the latest operation in which a replica drops none by itself */
+    private static final Duration KEPT = Duration.ofDays(35);
 
     private final MoveLog<N, V> log = new MoveLog<>();
     private @Nullable Consumer<? super TreeChange<N, V>> observer;
@@ -328,7 +336,15 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
      */
     @Override
     public void compact(VersionVector stable) {
-        log.truncate(stable);
+        log.truncate(stable, HybridTimestamp.MAX);
+    }
+
+    /* An operation from before the truncated ones is refused. Its author may be a replica that nobody knows of, such as a restored backup,
+     * so a tree waits for all replicas, and for a long time too. */
+    @InternalApi
+    @Override
+    public void compact(Stability stability) {
+        log.truncateOlderThan(KEPT, stability.seenByAll());
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.tree;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.BinarySearch;
@@ -21,6 +23,9 @@ final class MoveLog<N, V> {
     /* The forest has the effect of all steps, in their order. Arrived operations are not applied until the next query. Then the steps after
      * the earliest arrived operation are undone, from the last one, the arrived operations are inserted, and all steps are redone. So the
      * result does not depend on how many operations are applied at once, only the time does. */
+
+    /* a truncation copies the log and the tree, so an automatic one waits until it drops this fraction of the log */
+    private static final int PATIENCE = 16;
 
     private Forest<N, V> forest = new Forest<>();
     private List<Step<N, V>> steps = new ArrayList<>();
@@ -121,12 +126,26 @@ final class MoveLog<N, V> {
         return steps.size();
     }
 
-    /** Drops the first operations, as long as they are stable and leave no gap in the events of their authors. */
-    void truncate(VersionVector stable) {
+    /** Like {@link #truncate}, for the operations that are older than the latest one by some time. Waits until that is worthwhile. */
+    void truncateOlderThan(Duration age, VersionVector stable) {
+        settle();
+        if (steps.isEmpty() || last().time().millis() < age.toMillis()) {
+            return;
+        }
+        HybridTimestamp before = HybridTimestamp.of(last().time().millis() - age.toMillis(), 0);
+        if (steps.get(steps.size() / PATIENCE).logged().stamp().time().compareTo(before) < 0) {
+            truncate(stable, before);
+        }
+    }
+
+    /** Drops the first operations, as long as they are stable, not after a time, and leave no gap in the events of their authors. */
+    void truncate(VersionVector stable, HybridTimestamp latest) {
         settle();
         Map<ReplicaId, Long> dropped = new HashMap<>();
         int count = 0;
-        while (count < steps.size() && isNext(steps.get(count).logged().stamp().dot(), stable, dropped)) {
+        while (count < steps.size()
+                && steps.get(count).logged().stamp().time().compareTo(latest) <= 0
+                && isNext(steps.get(count).logged().stamp().dot(), stable, dropped)) {
             count++;
         }
         if (count > 0) {

@@ -83,7 +83,7 @@ class CursorTest {
     }
 
     @Test
-    void cursorInRemovedText_standsWhereItWas_untilThatIsForgotten() {
+    void cursorInRemovedText_standsWhereItWas_alsoAfterACompaction() {
         alice.append("one two three");
         exchange();
         Cursor cursor = alice.cursor(10);
@@ -98,7 +98,9 @@ class CursorTest {
         alice.compact(seen);
         alice.compact(seen);
 
-        assertEquals("zero one t|wo", shown(alice, cursor), "only the index is left");
+        assertEquals("zero one two|", shown(alice, cursor));
+        bob.compact(seen);
+        assertEquals("zero one t|wo", shown(bob, cursor), "where it was never used, only the index is left");
         alice.clear();
         assertEquals("|", shown(alice, cursor));
     }

@@ -170,7 +170,8 @@ public final class MovableListLawsTest {
             return Position.between(
                     index == 0 ? null : seen.get(index - 1).place,
                     index == seen.size() ? null : seen.get(index).place,
-                    event.dots().get(0));
+                    event.dots().get(0),
+                    event.dots().get(0).counter() - 1);
         }
     }
 

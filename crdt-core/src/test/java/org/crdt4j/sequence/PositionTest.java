@@ -15,6 +15,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.CorruptDataException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +43,7 @@ class PositionTest {
             };
             Position left = at(positions, index - 1);
             Position right = at(positions, index);
-            positions.add(index, Position.between(left, right, event(random.nextInt(3), number)));
+            positions.add(index, between(left, right, event(random.nextInt(3), number)));
             if (random.nextInt(5) == 0) {
                 positions.remove(random.nextInt(positions.size()));
             }
@@ -58,8 +59,8 @@ class PositionTest {
     @Test
     void concurrentRows_areNotMixed() {
         for (boolean backwards : new boolean[] {false, true}) {
-            Position first = Position.between(null, null, event(1, 1));
-            Position last = Position.between(first, null, event(2, 1));
+            Position first = between(null, null, event(1, 1));
+            Position last = between(first, null, event(2, 1));
             List<Position> all = new ArrayList<>();
             for (int writer = 3; writer < 6; writer++) {
                 List<Position> row = new ArrayList<>();
@@ -67,7 +68,7 @@ class PositionTest {
                     int index = backwards ? 0 : row.size();
                     Position left = index == 0 ? first : at(row, index - 1);
                     Position right = index == row.size() ? last : at(row, index);
-                    row.add(index, Position.between(left, right, event(writer, number)));
+                    row.add(index, between(left, right, event(writer, number)));
                 }
                 all.addAll(row);
             }
@@ -84,8 +85,8 @@ class PositionTest {
         Position last = null;
         Position first = null;
         for (int number = 1; number <= 1_000; number++) {
-            last = Position.between(last, null, event(1, number));
-            first = Position.between(null, first, event(1, number));
+            last = between(last, null, event(1, number));
+            first = between(null, first, event(1, number));
         }
         Codec codec = Codec.standard();
         for (Position position : List.of(last, first)) {
@@ -167,7 +168,7 @@ class PositionTest {
     private static void insert(List<Position> positions, int index, Dot event) {
         Position left = at(positions, index - 1);
         Position right = at(positions, index);
-        Position made = Position.between(left, right, event);
+        Position made = between(left, right, event);
         assertTrue((left == null || left.compareTo(made) < 0) && (right == null || made.compareTo(right) < 0));
         positions.add(index, made);
     }
@@ -188,10 +189,14 @@ class PositionTest {
     @Test
     void positionsThatAreNone_areRefused() {
         Codec codec = Codec.standard();
-        byte[] bytes = codec.encode(Position.format(), Position.between(null, null, event(1, 1)));
+        byte[] bytes = codec.encode(Position.format(), between(null, null, event(1, 1)));
         for (int cut = 1; cut < bytes.length; cut++) {
             byte[] part = java.util.Arrays.copyOf(bytes, cut);
             assertThrows(CorruptDataException.class, () -> codec.decode(Position.format(), part));
         }
+    }
+
+    private static Position between(@Nullable Position left, @Nullable Position right, Dot event) {
+        return Position.between(left, right, event, event.counter() - 1);
     }
 }

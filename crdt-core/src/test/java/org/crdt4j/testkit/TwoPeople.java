@@ -2,11 +2,10 @@
 package org.crdt4j.testkit;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 
@@ -56,9 +55,9 @@ final class TwoPeople {
 
     void compact() {
         sync();
-        List<VersionVector> versions = List.of(ann.version(), bob.version());
-        ann.compact(versions);
-        bob.compact(versions);
+        Stability stability = Stability.of(ann.version().meet(bob.version())).ofCurrentReplicas();
+        ann.compact(stability);
+        bob.compact(stability);
     }
 
     boolean oneIn(int cases) {

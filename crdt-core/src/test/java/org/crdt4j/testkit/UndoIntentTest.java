@@ -144,14 +144,8 @@ class UndoIntentTest {
                 }
             }
             List<String> last = agreed();
-            if (people.oneIn(3)) {
-                /* A compaction drops tombstones, which alone show how removed elements relate to those that Bob has inserted or
-                 * removed. */
-                people.compact();
-                seenByBob.clear();
-                seenByAnn.replaceAll(seen -> removedByBob.isEmpty() ? seen : List.of());
-                removed.forEach(
-                        step -> marks.values().forEach(values -> values.keySet().removeAll(step)));
+            if (people.oneIn(2)) {
+                compactAfterOtherRemovals();
             }
             for (int left = added.size() - 1; left >= 0; left--) {
                 byAnn(live -> live.undo(history));
@@ -160,6 +154,21 @@ class UndoIntentTest {
             subject.update(people.bob, this::checkMarks);
             added.forEach(step -> byAnn(live -> live.redo(history)));
             assertEquals(last, agreed(), "after all redos");
+        }
+
+        /* A sequence keeps its latest tombstones in any case, so Bob makes more.  */
+        private void compactAfterOtherRemovals() {
+            people.compact();
+            subject.update(people.bob, live -> {
+                List<String> elements = Edited.elementsOf(live);
+                for (int round = 0; round < 300; round++) {
+                    Edited.insert(live, elements.size(), List.of("-"));
+                    Edited.remove(live, elements.size(), elements.size() + 1);
+                }
+            });
+            people.compact();
+            people.compact();
+            people.sync();
         }
 
         /* Bob never removes a signature, so each step keeps an effect. */

@@ -11,6 +11,7 @@
  *   <li>{@code Audit} finds the differences that digests miss, by a {@code ValueHash} of one range of names at a time.
  *   <li>{@code ClockCorrection} is upkeep. When the wall clock is set back, it gives the present time to the writes that peers would
  *       refuse.
+ *   <li>{@code Mending} is upkeep. It makes the events that texts ask for, above all when a replica is behind a compaction.
  * </ul>
  *
  * <p>Invariants:

@@ -4,6 +4,7 @@ package org.crdt4j.replica.store;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -39,6 +41,7 @@ public final class ObjectStore {
 
     /* the objects that had pending operations after a change */
     private Set<ObjectEntry<?, ?, ?>> pending = Collections.emptySet();
+    private Set<ObjectEntry<?, ?, ?>> toMend = Set.of();
     private final UnencodableObjects withheld = new UnencodableObjects();
     private final EmptyObjects empty = new EmptyObjects();
     private final Fingerprints fingerprints;
@@ -231,6 +234,25 @@ public final class ObjectStore {
             pending = OnDemand.set(pending);
             pending.add(entry);
         }
+        noteMendingRequest(entry);
+    }
+
+    private void noteMendingRequest(ObjectEntry<?, ?, ?> entry) {
+        if (entry.crdt() instanceof CausalCrdt<?, ?> causal && causal.takeMendingRequest()) {
+            toMend = toMend.isEmpty() ? new LinkedHashSet<>() : toMend;
+            toMend.add(entry);
+        }
+    }
+
+    /** Returns the objects that have requested {@linkplain CausalCrdt#mend mending} since the last call. */
+    public List<ObjectEntry<?, ?, ?>> takeToMend() {
+        if (toMend.isEmpty()) {
+            return List.of();
+        }
+        List<ObjectEntry<?, ?, ?>> entries =
+                toMend.stream().filter(this::contains).toList();
+        toMend = Set.of();
+        return entries;
     }
 
     /** Returns how often an internal object has changed. */
@@ -333,6 +355,7 @@ public final class ObjectStore {
     public void compact(ObjectEntry<?, ?, ?> entry, Stability stability) {
         entry.compact(stability);
         empty.compacted(entry);
+        noteMendingRequest(entry);
     }
 
     /** Returns the objects that have been empty for this long. Visits only empty ones. */

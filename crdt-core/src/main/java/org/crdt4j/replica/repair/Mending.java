@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.repair;
+
+import java.util.List;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Crdt;
+import org.crdt4j.crdt.Delta;
+import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the events that objects ask for after a join or a compaction: a text puts back what was typed beside characters that a peer has
+ * dropped, and removes obsolete marks. Guarded by the replica's lock.
+ */
+public final class Mending implements Upkeep {
+
+    private final ReplicaState state;
+    private final Updates updates;
+    private final Listeners listeners;
+    private CausalContext inherited = CausalContext.empty();
+
+    public Mending(ReplicaState state, Updates updates, Listeners listeners) {
+        this.state = state;
+        this.updates = updates;
+        this.listeners = listeners;
+    }
+
+    /** Takes over the stored events of the identity that the storage had, such as a restored backup. */
+    public void succeed(@Nullable ReplicaId before) {
+        long last = before == null ? 0 : state.version().get(before);
+        if (before != null && last > 0) {
+            inherited = CausalContext.ofInterval(before, 1, last);
+        }
+    }
+
+    @Override
+    public void afterMessage() {
+        List<ObjectEntry<?, ?, ?>> entries = state.objects().takeToMend();
+        if (!entries.isEmpty()) {
+            entries.forEach(this::mend);
+        }
+    }
+
+    /* A compaction makes no event itself, since its caller compares versions. A replica that has never written may be a scratch copy. */
+    @Override
+    public void beforeDigest() {
+        if (state.identity().lastEvent() > 0) {
+            afterMessage();
+        }
+    }
+
+    @Override
+    public void onTick() {
+        beforeDigest();
+    }
+
+    @Override
+    public void beforeDeltas() {
+        beforeDigest();
+    }
+
+    private <T extends Crdt<D, C>, D extends Delta<D>, C> void mend(ObjectEntry<T, D, C> entry) {
+        updates.update(entry, crdt -> {
+            listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
+            ((CausalCrdt<?, ?>) crdt).mend(this::isOwn);
+        });
+    }
+
+    private boolean isOwn(Dot event) {
+        return event.replica().id() == state.id().id() || inherited.covers(event);
+    }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.sequence;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotFun;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.Stamped;
+import org.crdt4j.crdt.ReplicaContext;
+
+/**
+ * What replicas tell each other about the marks of a rich text. A notice is a mark of an empty range, so it has no effect at any version.
+ *
+ * <p>A replica that is behind a compaction may write a mark whose ends others have dropped. They <i>request</i> its place, and whoever
+ * still has the ends writes it again, with the same key and time, at visible characters. Two such answers do no harm.
+ */
+final class MarkRequests {
+
+    /** The key of the notice that each removal of obsolete marks writes. */
+    static final String COLLECTED = "!";
+
+    /* the start of the key of a request, which continues with the event of the mark */
+    private static final String REQUEST = "?";
+
+    private final RichStore store;
+    private final ReplicaContext context;
+    private final Map<String, DotFun<Stamped<Mark>>> writes = new HashMap<>();
+    private boolean areOpen;
+
+    MarkRequests(RichStore store, ReplicaContext context) {
+        this.store = store;
+        this.context = context;
+    }
+
+    static boolean isNotice(String key) {
+        return key.equals(COLLECTED) || key.startsWith(REQUEST);
+    }
+
+    /** Returns whether a change of marks contains a removal of obsolete ones. */
+    static boolean isCollection(
+            DotMap<String, DotFun<Stamped<Mark>>> before, DotMap<String, DotFun<Stamped<Mark>>> after) {
+        DotFun<Stamped<Mark>> notice = after.get(COLLECTED);
+        return notice != null && !Objects.equals(notice, before.get(COLLECTED));
+    }
+
+    /** Returns a new notice. */
+    static DotFun<Stamped<Mark>> notice(ReplicaContext context) {
+        Dot event = context.nextDot();
+        return DotFun.of(event, new Stamped<>(HybridTimestamp.ZERO, new Mark("", null, event, event, false)));
+    }
+
+    /** Returns whether a new write is a request, or calls for one. */
+    static boolean needsAttention(MarkWrite write, SequenceStore text, DotCover seen) {
+        return isNotice(write.key()) ? !write.key().equals(COLLECTED) : isLost(write.mark(), text, seen);
+    }
+
+    private static boolean isLost(Mark mark, SequenceStore text, DotCover seen) {
+        return isDropped(mark.first(), text, seen) || (mark.end() != null && isDropped(mark.end(), text, seen));
+    }
+
+    private static boolean isDropped(Dot name, SequenceStore text, DotCover seen) {
+        return seen.covers(name)
+                && text.order().find(name.replica(), name.counter()) == null
+                && !text.waiting().has(name);
+    }
+
+    /**
+     * Returns the keys that can be removed. A mark that has no place here stays until its request can go too, which nobody has answered
+     * then. The last notice goes with the last character.
+     */
+    static Set<String> obsoleteIn(RichStore store, Predicate<MarkWrite> isRemovable) {
+        Order order = store.text().order();
+        return ObsoleteMarks.in(store, write -> {
+            if (!isRemovable.test(write)) {
+                return false;
+            } else if (isNotice(write.key())) {
+                return !write.key().equals(COLLECTED) || order.length() == 0;
+            }
+            String request = REQUEST + write.dot();
+            List<MarkWrite> requests = MarkWrite.under(request, store.marks().get(request));
+            return requests.isEmpty()
+                    ? write.mark().isPlacedIn(order)
+                    : requests.stream().allMatch(isRemovable);
+        });
+    }
+
+    /** Returns the writes by key that make the missing requests and answer those of others. */
+    Map<String, DotFun<Stamped<Mark>>> writes() {
+        Order order = store.text().order();
+        for (MarkWrite write : MarkWrite.lastUnder(store.marks().keys(), store)) {
+            String request = REQUEST + write.dot();
+            if (isNotice(write.key())) {
+                continue;
+            }
+            if (!store.marks().containsKey(request)) {
+                if (isLost(write.mark(), store.text(), context.seen())) {
+                    writes.put(request, notice(context));
+                }
+            } else if (write.mark().isPlacedIn(order)) {
+                answer(write, request, order);
+            }
+        }
+        return writes;
+    }
+
+    private void answer(MarkWrite write, String request, Order order) {
+        Mark mark = write.mark();
+        if (order.shows(mark.first()) && (mark.end() == null || order.shows(mark.end()))) {
+            areOpen = true; // the deletion has not arrived yet
+            return;
+        }
+        boolean isEmpty = mark.startIn(order) >= mark.endIn(order);
+        writes.put(write.key(), isEmpty ? DotFun.empty() : write.again(MarkEnds.atVisible(mark, order), context));
+        writes.put(request, DotFun.empty());
+    }
+
+    /** Returns whether {@link #writes} has left a request that this replica can answer later. */
+    boolean areOpen() {
+        return areOpen;
+    }
+}

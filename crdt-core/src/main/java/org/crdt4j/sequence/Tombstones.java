@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.sequence;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.MutableCausalContext;
+import org.crdt4j.crdt.Stability;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a sequence is compacted, and which removed elements it keeps although all replicas have seen their removal. It is in memory
+ * only, and shared by all versions of one store. Thread-safe.
+ */
+final class Tombstones {
+
+    /** The number of the latest removed ranges that are kept, for stored cursors and for replicas that are slightly behind. */
+    static final int RECENT = 128;
+
+    /** A compaction waits until the changes are this fraction of the entries, so its cost follows the garbage. */
+    static final int PATIENCE = 16;
+
+    /* the number of ranges that are kept for undo, and the same for cursors */
+    private static final int USED = 256;
+
+    /** The elements that were removed at a version. Once that version is stable, no further insert can have one of them as its parent. */
+    private record Settling(CausalContext seen, CausalContext removed) {}
+
+    private @Nullable LatestNames recent;
+    private @Nullable LatestNames ofUndo;
+    private @Nullable LatestNames ofCursors;
+    private @Nullable Renaming putBack;
+    private @Nullable MarkCollector marks;
+    private @Nullable Settling settling;
+
+    /* what the last scan has found; no runs if the next one is due in any case */
+    private CausalContext removed = CausalContext.empty();
+    private long removals;
+    private long runs;
+    private boolean areMany;
+
+    /** Keeps elements that an undo may restore. */
+    synchronized void keepForUndo(Names names) {
+        ofUndo = ofUndo == null ? new LatestNames(USED) : ofUndo;
+        names.ranges().forEach(ofUndo::add);
+    }
+
+    /** Keeps the element to which a cursor is attached. */
+    synchronized void keepFor(Cursor cursor) {
+        Dot name = cursor.staysBefore() ? cursor.next() : cursor.previous();
+        if (name != null) {
+            ofCursors = ofCursors == null ? new LatestNames(USED) : ofCursors;
+            ofCursors.add(new Names.Range(name.replica(), name.counter(), 1));
+        }
+    }
+
+    /** Returns the elements that are kept for undo and for cursors. */
+    synchronized CausalContext inUse() {
+        return namesIn(ofUndo).join(namesIn(ofCursors));
+    }
+
+    private static CausalContext namesIn(@Nullable LatestNames latest) {
+        MutableCausalContext names = new MutableCausalContext();
+        if (latest != null) {
+            latest.addTo(names);
+        }
+        return names.snapshot();
+    }
+
+    /** Records the new names of elements that this replica has put back, see {@link Strays}. */
+    synchronized void notePutBack(Renaming later) {
+        Renaming all = new Renaming();
+        if (putBack != null) {
+            all.add(putBack);
+        }
+        all.add(later);
+        putBack = all;
+    }
+
+    /** Returns these new names, null if there are none. The result is not changed any more. */
+    synchronized @Nullable Renaming putBack() {
+        return putBack;
+    }
+
+    /** Returns the counterpart of this object for the marks of a rich text. */
+    synchronized MarkCollector marks() {
+        marks = marks == null ? new MarkCollector() : marks;
+        return marks;
+    }
+
+    /** Returns whether a compaction has found more removed elements than it keeps in any case. */
+    synchronized boolean areMany() {
+        return areMany;
+    }
+
+    /** Makes the next compaction look at all elements. */
+    synchronized void invalidate() {
+        runs = 0;
+    }
+
+    /**
+     * Returns the removed elements that may be dropped now, unless a mark needs them. Takes O(1) if little has been removed.
+     *
+     * @param seen the events that this replica has seen of the sequence
+     * @param stable the events that all replicas have seen
+     * @param keepsRecent whether the latest removed elements stay
+     */
+    synchronized CausalContext droppable(
+            Order order, CausalContext seen, CausalContext stable, boolean keepsRecent, Stability effort) {
+        if (settling != null && !stable.covers(settling.seen)) {
+            return CausalContext.empty();
+        }
+        CausalContext settled = settling == null ? CausalContext.empty() : settling.removed;
+        settling = null;
+        boolean isEmptied = order.length() == 0;
+        if (isEmptied || Math.abs(order.removals - removals) * PATIENCE >= runs) {
+            scan(order, keepsRecent);
+            effort.spent(runs);
+            if (stable.covers(seen)) {
+                settled = removed;
+            } else if (areMany || isEmptied || !keepsRecent) {
+                settling = new Settling(seen, removed);
+            }
+        }
+        return isEmptied || settled.isEmpty()
+                ? settled
+                : settled.minus(namesIn(recent)).minus(inUse());
+    }
+
+    private void scan(Order order, boolean keepsRecent) {
+        List<Run> found = new ArrayList<>();
+        runs = 0;
+        for (int at = 0; at < order.leaves(); at++) {
+            for (int index = 0; index < order.leaf(at).size(); index++, runs++) {
+                if (order.leaf(at).isRemoved(index)) {
+                    found.add(order.run(at, index));
+                }
+            }
+        }
+        found.sort(Comparator.comparing(Run::origin).thenComparingLong(Run::first));
+        MutableCausalContext names = new MutableCausalContext();
+        found.forEach(run -> names.addInterval(run.origin(), run.first(), run.last()));
+        CausalContext now = names.snapshot();
+        if (keepsRecent) {
+            noteRecent(now.minus(removed));
+        }
+        removed = now;
+        removals = order.removals;
+        areMany |= found.size() > RECENT;
+    }
+
+    /* the order of the removals between two scans is unknown, so the later elements count as removed later */
+    private void noteRecent(CausalContext names) {
+        List<Names.Range> ranges = new ArrayList<>();
+        names.forEachInterval((origin, low, high) -> {
+            int length = (int) Math.min(Integer.MAX_VALUE, high - low + 1);
+            ranges.add(new Names.Range(origin, high - length + 1, length));
+        });
+        if (!ranges.isEmpty()) {
+            ranges.sort(Comparator.comparingLong(Names.Range::first));
+            recent = recent == null ? new LatestNames(RECENT) : recent;
+            ranges.forEach(recent::add);
+        }
+    }
+
+    /** Records that a compaction has left only some elements. */
+    synchronized void noteLeft(Elements left) {
+        removed = removed.minus(removed.minus(left.removed()));
+        runs = Math.min(runs, left.spans().size());
+    }
+}
