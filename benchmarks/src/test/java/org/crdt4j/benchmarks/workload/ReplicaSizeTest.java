@@ -48,7 +48,7 @@ final class ReplicaSizeTest {
 
     @Test
     void empty() {
-        assertAtMost(4_000, () -> open(0));
+        assertAtMost(3_750, () -> open(0));
     }
 
     @Test
@@ -62,7 +62,7 @@ final class ReplicaSizeTest {
         writer.counter("visits").increment();
         writer.counter("visits").increment();
 
-        assertAtMost(6_800, () -> {
+        assertAtMost(6_600, () -> {
             Replica loaded = open(0);
             assertEquals(log.size(), loaded.receiveAll(log).size());
             loaded.onLocalEvent(event -> {});
@@ -75,7 +75,7 @@ final class ReplicaSizeTest {
 
     @Test
     void busyCounter() {
-        assertAtMost(24_000, () -> {
+        assertAtMost(23_750, () -> {
             Replica busy = open(16 << 10);
             busy.onLocalEvent(event -> {});
             for (int count = 0; count < 5_000; count++) {
