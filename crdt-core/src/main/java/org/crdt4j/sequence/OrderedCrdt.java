@@ -252,6 +252,12 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     /** Announces raised elements, and puts back those of this replica. Returns their new names. */
     final Renaming mend(Strays strays, Predicate<Dot> isOwn) {
         announce(strays.announcement(store()));
+        for (Names.Range range : new Names(strays.removedCopies()).visibleIn(order())) {
+            if (order().shows(range.name())) { // an element that was put back twice is listed twice
+                int from = order().indexOf(order().get(range.name()));
+                removeUnits(from, from + range.length());
+            }
+        }
         Renaming renaming = new Renaming();
         for (Strays.Group group : strays.groupsIn(order())) {
             List<Names.Range> own = group.names().ranges().stream()

@@ -20,7 +20,7 @@ final class Orphans {
 
     private final Content content;
     private final Supplier<CausalContext> wanted;
-    private final boolean expectsShortChains;
+    private final boolean isMended;
 
     /* ascending by name */
     private final List<Span> forgotten = new ArrayList<>();
@@ -32,12 +32,12 @@ final class Orphans {
      * Begins a join.
      *
      * @param wanted removed elements that this side keeps although the other has forgotten them, if they still have a place
-     * @param expectsShortChains whether there are enough removed elements for a peer to have shortened chains
+     * @param isMended whether this side belongs to a replica, which learns of raised elements by their announcement
      */
-    Orphans(Content content, Supplier<CausalContext> wanted, boolean expectsShortChains) {
+    Orphans(Content content, Supplier<CausalContext> wanted, boolean isMended) {
         this.content = content;
         this.wanted = wanted;
-        this.expectsShortChains = expectsShortChains;
+        this.isMended = isMended;
     }
 
     /** Begins a join in which nothing is wanted. */
@@ -78,7 +78,7 @@ final class Orphans {
             Span there = theirs.find(span.origin(), span.first());
             Span head = there == null ? null : there.part(span.first(), span.first(), content);
             int above = gone.indexOf(parent);
-            if (above != SpanTree.NONE && placed.get(above) && isShortened(span, head, theirs)) {
+            if (above != SpanTree.NONE && placed.get(above) && isShortened(span, head)) {
                 gone.keep(above, parent.counter(), kept);
             } else if (head != null && mine.has(head.parent())) {
                 moved.add(span.below(head.parent(), head.left()));
@@ -96,11 +96,9 @@ final class Orphans {
         return !moved.isEmpty() || !restored.equals(forgotten);
     }
 
-    /* An older version may pass on a shortened chain, and names the removed elements that the receiver has without their parents. */
-    private boolean isShortened(Span orphan, @Nullable Span there, Elements theirs) {
-        return there == null
-                ? expectsShortChains && theirs.removedElsewhere().covers(orphan.name())
-                : !Objects.equals(there.parent(), orphan.parent());
+    /* A row may leave out a removed element that its sender has dropped too, and an older version names it without its parent. */
+    private boolean isShortened(Span orphan, @Nullable Span there) {
+        return there == null ? isMended && orphan.isRemoved() : !Objects.equals(there.parent(), orphan.parent());
     }
 
     private void keepWanted(SpanTree gone, BitSet placed, int[] kept) {

@@ -311,7 +311,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         Tombstones known = body.tombstones;
         Supplier<CausalContext> wanted =
                 () -> known == null ? needed.get() : needed.get().join(known.inUse());
-        return joinAll(other, scope, new Orphans(content, wanted, known != null && known.areMany()));
+        return joinAll(other, scope, new Orphans(content, wanted, scope.offersMending()));
     }
 
     private SequenceStore joinAll(SequenceStore other, JoinScope scope, Orphans orphans) {
@@ -352,6 +352,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (scope.offersMending() && !orphans.raisedHere().isEmpty()) {
             target.note(Strays.onArrival(orphans), scope);
         }
+        changed |= target.followRemoval(delta.elements(), scope);
         if (target.integrator().isSlow()) {
             scope.markChanged();
             return of(target.all(), content, false).after(target).joinAll(delta, scope, new Orphans(content));
@@ -361,6 +362,23 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return target;
         }
         return this;
+    }
+
+    /* Only a pushed event that does nothing but remove shows that a user has removed an element which this replica has put back. A row,
+     * which may come with no context, also names the elements that were removed to put them back. */
+    private boolean followRemoval(Elements delta, JoinScope scope) {
+        Renaming putBack = body.tombstones == null ? null : body.tombstones.putBack();
+        if (putBack == null
+                || !scope.offersMending()
+                || scope.theirs() == DotCover.NONE
+                || !delta.spans().isEmpty()) {
+            return false;
+        }
+        Strays strays = Strays.ofRemoval(delta.removedElsewhere(), putBack);
+        if (strays != null) {
+            note(strays, scope);
+        }
+        return strays != null;
     }
 
     private DeltaIntegrator integrator() {

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param former the order before the join; null if the elements were raised on arrival, so that their place is unknown here
  * @param moved the raised elements and their descendants
  * @param unannounced the raised elements of which other replicas may not know
+ * @param removedCopies elements that this replica has put back while another one removed their originals
  */
-record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced) {
+record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced, List<Names.Range> removedCopies) {
 
     /**
      * Moved elements that were adjacent.
@@ -58,7 +59,23 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
     }
 
     static Strays onArrival(Orphans orphans) {
-        return new Strays(null, CausalContext.empty(), orphans.raisedHere());
+        return new Strays(null, CausalContext.empty(), orphans.raisedHere(), List.of());
+    }
+
+    /** Returns the copies of removed elements, null if none of them was put back. */
+    static @Nullable Strays ofRemoval(CausalContext removed, Renaming putBack) {
+        List<Names.Range> copies = new ArrayList<>();
+        for (Names.Range old : putBack.old().ranges()) {
+            for (long low = old.first(); low <= old.last(); ) {
+                long high = removed.alikeUntil(old.origin(), low, old.last());
+                if (removed.covers(old.origin(), low)) {
+                    copies.addAll(putBack.of(Names.of(old.origin(), low, (int) (high - low) + 1))
+                            .ranges());
+                }
+                low = high + 1;
+            }
+        }
+        return copies.isEmpty() ? null : new Strays(null, CausalContext.empty(), List.of(), copies);
     }
 
     static Strays of(Order former, Elements joined, Orphans orphans) {
@@ -69,7 +86,7 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
         tree.below(top -> raised.contains(top.name())).stream()
                 .mapToObj(tree::span)
                 .forEach(span -> moved.addInterval(span.origin(), span.first(), span.last()));
-        return new Strays(former, moved.snapshot(), orphans.raisedHere());
+        return new Strays(former, moved.snapshot(), orphans.raisedHere(), List.of());
     }
 
     /** Returns the moved elements that are still visible, from left to right. */

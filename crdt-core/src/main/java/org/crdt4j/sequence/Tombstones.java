@@ -39,7 +39,6 @@ final class Tombstones {
     private CausalContext removed = CausalContext.empty();
     private long removals;
     private long runs;
-    private boolean areMany;
 
     /** Keeps elements that an undo may restore. */
     synchronized void keepForUndo(Names names) {
@@ -90,11 +89,6 @@ final class Tombstones {
         return marks;
     }
 
-    /** Returns whether a compaction has found more removed elements than it keeps in any case. */
-    synchronized boolean areMany() {
-        return areMany;
-    }
-
     /** Makes the next compaction look at all elements. */
     synchronized void invalidate() {
         runs = 0;
@@ -116,7 +110,7 @@ final class Tombstones {
         settling = null;
         boolean isEmptied = order.length() == 0;
         if (isEmptied || Math.abs(order.removals - removals) * PATIENCE >= runs) {
-            scan(order, keepsRecent);
+            boolean areMany = scan(order, keepsRecent) > RECENT;
             effort.spent(runs);
             if (stable.covers(seen)) {
                 settled = removed;
@@ -129,7 +123,8 @@ final class Tombstones {
                 : settled.minus(namesIn(recent)).minus(inUse());
     }
 
-    private void scan(Order order, boolean keepsRecent) {
+    /* returns the number of removed runs */
+    private int scan(Order order, boolean keepsRecent) {
         List<Run> found = new ArrayList<>();
         runs = 0;
         for (int at = 0; at < order.leaves(); at++) {
@@ -148,7 +143,7 @@ final class Tombstones {
         }
         removed = now;
         removals = order.removals;
-        areMany |= found.size() > RECENT;
+        return found.size();
     }
 
     /* the order of the removals between two scans is unknown, so the later elements count as removed later */

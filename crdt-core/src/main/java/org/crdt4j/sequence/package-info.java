@@ -23,7 +23,7 @@
  * </ol>
  *
  * <p>These are ordinary events in the released formats. The price is that the elements get new names, so a removal that is concurrent to
- * the second step misses them. Moving them under their old names would need a new format, and concurrent moves can form cycles.
+ * the second step misses them, unless it reaches the author as a push. Moving them under their old names would need a new format, and concurrent moves can form cycles.
  */
 @NullMarked
 package org.crdt4j.sequence;

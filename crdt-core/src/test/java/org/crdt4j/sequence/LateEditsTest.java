@@ -94,6 +94,24 @@ class LateEditsTest {
     }
 
     @Test
+    void textThatIsDeletedWhileItIsPutBack_staysDeleted() {
+        inOffice.append("Hello big world");
+        exchange();
+        onShip.append(", at sea");
+        delete(office, 9, 15);
+        churnAndCompact();
+        office.receiveAll(ship.deltasSince(office.version()));
+        ship.receiveAll(office.deltasSince(ship.version()));
+        office.onPush(ship::receive);
+
+        int at = inOffice.toString().indexOf(" sea");
+        inOffice.delete(at, at + 4);
+        exchange();
+
+        assertEquals("Hello big, at", inOffice.toString());
+    }
+
+    @Test
     void markThatEndsAtDroppedText_reachesEverybody() {
         inOffice.append("Head. Tail. Draft");
         exchange();
