@@ -15,6 +15,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.listen.ObjectImage;
+import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.past.Restoring;
@@ -97,6 +98,11 @@ public final class ReplicaLog {
 
     private Message decode(byte[] message) {
         return state.codec().decode(MessageFormat.INSTANCE, message);
+    }
+
+    /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */
+    public long heap() {
+        return lock.reading(() -> HeapSize.of(state));
     }
 
     /** Returns the sorted names of the application's objects in some messages. Takes no lock, and decodes no content. */

@@ -34,7 +34,7 @@ final class Caller {
         } finally {
             INNERMOST.set(outer);
             try {
-                resident.unconfirmed.catchUp();
+                resident.settle();
                 note(resident);
             } finally {
                 engine.cache.release(resident);

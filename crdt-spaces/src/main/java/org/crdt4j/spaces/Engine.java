@@ -189,6 +189,7 @@ final class Engine {
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isStored = false;
         try {
+            cache.values().forEach(Resident::expire);
             await(CompletableFuture.allOf(cache.values().stream()
                     .filter(resident -> !resident.isStale())
                     .map(Resident::confirmation)

@@ -41,7 +41,7 @@ final class Givers {
         this.engine = engine;
         loads = new Jobs(
                 engine.threads.readers,
-                space -> engine.cache.release(engine.cache.acquire(space)),
+                space -> Caller.use(engine, space, resident -> resident.replica.digest()), // answers open requests
                 failure -> engine.monitor.failed("a space cannot be loaded for a request of rights", failure));
     }
 

@@ -92,7 +92,7 @@ final class Reader {
             return false;
         } else {
             resident.take(reading);
-            resident.unconfirmed.catchUp();
+            resident.settle();
         }
         return true;
     }

@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cached;
 import org.crdt4j.spaces.cache.Replay;
@@ -19,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** A space in memory, under one lease and in one generation: its replica, how far that reflects the log, and what the log lacks. Thread-safe. */
 final class Resident extends Cached {
 
-    /* The monitor guards the head and the footprint. It is never held together with the lock of the replica. */
+    /* The monitor guards the head, the footprint and the tail. It is never held together with the lock of the replica. */
 
     final Engine engine;
     final String name;
     final Replica replica;
     final Unconfirmed unconfirmed;
     private final Footprint footprint = new Footprint();
+    private final Tail tail = new Tail();
+    private volatile boolean hasDoubled;
 
     /* null until it is loaded */
     private volatile @Nullable Tenure tenure;
@@ -41,7 +45,7 @@ final class Resident extends Cached {
         this.name = name;
         replica = engine.settings.replica(name).open();
         replica.listenerCalls().forPeersBy(engine.threads.listeners);
-        unconfirmed = new Unconfirmed(replica, this::changed, engine.threads.receipts);
+        unconfirmed = new Unconfirmed(replica, () -> engine.writer.request(this), engine.threads.receipts);
     }
 
     /** Reads the space, and continues under the identity of the lease. */
@@ -50,25 +54,35 @@ final class Resident extends Cached {
         Reading reading = new Reading(engine.store, name, 0);
         synchronized (this) {
             head = new Head(reading.head.generation(), 0, 0);
-            footprint.add(reading);
+            tail.add(reading);
+            footprint.expect(reading.snapshotBytes + reading.changeBytes);
             account();
         }
         admit.run();
         tenure = mine;
-        replica.onLocalEvent(unconfirmed::take);
+        replica.onLocalEvent(this::take);
         boolean isWhole = apply(reading);
+        measure();
+        admit.run();
         if (before != null) {
             before.end(before.generation() == generation() ? Reason.FENCED : Reason.DELETED);
         }
-        if (!isWhole) {
-            return; // the refused entry may have events of the identity, so the replica keeps its random one
+        if (isWhole) { // a refused entry may have events of the identity, so the replica then keeps its random one
+            if (before != null && before.generation() == generation()) {
+                recover(before);
+            }
+            ReplicaId identity = Tenure.identity(mine.lease.identity(), name, generation());
+            unconfirmed.setStored(identity, replica.version().get(identity));
+            replica.succession().resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
         }
-        if (before != null && before.generation() == generation()) {
-            recover(before);
+        expire();
+    }
+
+    /** Removes what has expired, and records the age of the last changes. Not while changes are missing, which may have renewed it. */
+    void expire() {
+        if (!isBehind && !isStale()) {
+            replica.expire();
         }
-        ReplicaId identity = Tenure.identity(mine.lease.identity(), name, generation());
-        unconfirmed.setStored(identity, replica.version().get(identity));
-        replica.succession().resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
     }
 
     /* A restored store may lack changes that it had confirmed. They are written again, unless they are mixed with unconfirmed ones. */
@@ -88,15 +102,16 @@ final class Resident extends Cached {
     void merge(List<byte[]> messages) {
         unconfirmed.add(messages);
         String unused = Replay.apply(replica, messages); // what is refused now is in the log for the next load
-        countObjects();
+        measure();
     }
 
     /** Applies what the log has beyond the head. */
     void take(Reading reading) {
         synchronized (this) {
             if (!isBehind) { // otherwise it is counted already
-                footprint.add(reading);
+                tail.add(reading);
             }
+            grow(reading.snapshotBytes + reading.changeBytes);
         }
         apply(reading);
     }
@@ -115,22 +130,49 @@ final class Resident extends Cached {
                 isBehind = refused != null;
             }
         }
-        countObjects();
         snapshotIfDue();
         return refused == null;
     }
 
-    private void countObjects() {
-        int objects = replica.stats().objects();
-        synchronized (this) {
-            footprint.setObjects(objects);
-            account();
+    private void take(LocalEvent event) {
+        unconfirmed.take(event);
+        /* a change that is too large for a message has been folded */
+        grow(event.isWhole() ? Replay.size(List.of(event.message())) : unconfirmed.bytes());
+    }
+
+    private synchronized void grow(long messageBytes) {
+        footprint.add(messageBytes);
+        hasDoubled = footprint.hasDoubled();
+        account();
+    }
+
+    /** Must follow each use, outside the lock of the replica. While memory is plentiful, a loose bound does no harm. */
+    void settle() {
+        unconfirmed.catchUp();
+        if (hasDoubled && engine.cache.bytes() > engine.settings.memory() / 2) {
+            measure();
         }
     }
 
-    private void changed() {
-        account();
-        engine.writer.request(this);
+    /** Tightens the bound of the heap if that is worth the time. */
+    void measureIfGrown() {
+        if (hasDoubled) {
+            measure();
+        }
+    }
+
+    private void measure() {
+        long growth;
+        synchronized (this) {
+            growth = footprint.growth();
+            hasDoubled = false;
+        }
+        long bytes = ReplicaLog.of(replica).heap();
+        synchronized (this) {
+            footprint.measured(bytes, growth);
+            hasDoubled = footprint.hasDoubled();
+            account();
+        }
     }
 
     /** Records that a batch is the last entry of a log with this head. */
@@ -140,9 +182,7 @@ final class Resident extends Cached {
             follows = after.position() == head.position() + 1; // no other process wrote in between
             if (follows) {
                 head = after;
-                footprint.add(bytes, 1);
-            } else if (after.position() > head.position()) {
-                footprint.add(bytes, 0);
+                tail.addRow(bytes);
             }
         }
         unconfirmed.confirm(batch);
@@ -156,23 +196,22 @@ final class Resident extends Cached {
     private void snapshotIfDue() {
         boolean isDue;
         synchronized (this) {
-            isDue = footprint.takeSnapshotDue();
+            isDue = tail.takeDue();
         }
         if (isDue) {
             engine.snapshots.request(name);
         }
     }
 
-    synchronized Footprint.Mark mark() {
-        return footprint.mark();
+    synchronized long tail() {
+        return tail.weight();
     }
 
-    /** Records the size of a snapshot that was begun at a mark. */
-    void measured(Footprint.Mark begun, long bytes) {
+    /** Records a snapshot that was begun when the tail of the log had some weight. */
+    void snapshotMade(long tailBefore, long bytes) {
         synchronized (this) {
-            footprint.measured(begun, bytes);
+            tail.replaced(tailBefore, bytes);
         }
-        countObjects();
         snapshotIfDue();
     }
 
@@ -212,6 +251,11 @@ final class Resident extends Cached {
     protected boolean isStale() {
         Tenure mine = tenure;
         return lost != null || (mine != null && mine.isOver());
+    }
+
+    @Override
+    protected void beforeUnloading() {
+        expire();
     }
 
     @Override

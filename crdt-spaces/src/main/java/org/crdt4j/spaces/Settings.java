@@ -20,7 +20,6 @@ record Settings(
         Duration idle,
         Duration lease,
         Duration poll,
-        Duration upkeep,
         Duration patience,
         Consumer<? super LostChangesException> onLost,
         @Nullable Duration history,

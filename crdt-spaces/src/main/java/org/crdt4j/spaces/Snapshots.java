@@ -31,10 +31,10 @@ final class Snapshots {
 
     private void make(String space) {
         Resident resident = engine.cache.peek(space);
-        Footprint.Mark begun = resident == null ? new Footprint.Mark(0, 0) : resident.mark();
+        long tail = resident == null ? 0 : resident.tail();
         Reading whole = new Reading(engine.store, space, 0);
-        long bytes = whole.snapshotBytes + whole.changeBytes;
-        if (Footprint.isWorthASnapshot(whole)) {
+        long bytes = whole.snapshotBytes;
+        if (Tail.isWorthASnapshot(whole)) {
             List<byte[]> state = stateOf(space, whole);
             if (engine.archive.snapshot(engine.store, space, whole.head, Entries.pack(state))) {
                 engine.monitor.snapshots.increment();
@@ -42,7 +42,7 @@ final class Snapshots {
             bytes = Replay.size(state);
         }
         if (resident != null) {
-            resident.measured(begun, bytes);
+            resident.snapshotMade(tail, bytes);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +31,6 @@ public final class SpacesBuilder {
     private Duration patience = Duration.ofSeconds(30);
     private @Nullable Duration history;
     private Consumer<? super LostChangesException> onLost = lost -> Monitor.LOGGER.log(Level.ERROR, lost.getMessage());
-
-    /* set by tests */
-    Duration upkeep = Duration.ofSeconds(10);
 
     SpacesBuilder(String name) {
         this.name = Store.checkName(Objects.requireNonNull(name, "name"));
@@ -64,6 +62,12 @@ public final class SpacesBuilder {
         return replicas(replica -> replica.type(type));
     }
 
+    /** Deletes the objects with a name prefix, in every space, when they have not changed for a time; see {@link ReplicaBuilder#timeToLive}. */
+    public SpacesBuilder timeToLive(String prefix, Duration time) {
+        Replica.builder(name).timeToLive(prefix, time); // refuses bad arguments now
+        return replicas(replica -> replica.timeToLive(prefix, time));
+    }
+
     /**
      * Configures the replica of each space, for example its {@link ReplicaBuilder#listenerExecutor}. Its identity and storage cannot be set.
      *
@@ -78,7 +82,7 @@ public final class SpacesBuilder {
      * Sets how much heap the loaded spaces may take, by default a quarter of the maximum. Beyond that, spaces that were not used lately are
      * unloaded. A single space is loaded whatever its size.
      *
-     * @param bytes the budget, which is compared with a cautious estimate
+     * @param bytes the budget; a space is measured when it is loaded, and again as it grows
      */
     public SpacesBuilder memory(long bytes) {
         if (bytes < 1) {
@@ -163,7 +167,7 @@ public final class SpacesBuilder {
             throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
         }
         Settings settings = new Settings(
-                name, memory, idle, lease, poll, upkeep, patience, onLost, history, codec, List.copyOf(configurations));
+                name, memory, idle, lease, poll, patience, onLost, history, codec, List.copyOf(configurations));
         Engine engine = null;
         try {
             engine = new Engine(settings, given);

@@ -5,7 +5,7 @@ package org.crdt4j.spaces;
  * The state of open spaces, and what they have counted since they were opened.
  *
  * @param loaded spaces in memory
- * @param memory the estimate of their heap in bytes, see {@link SpacesBuilder#memory}
+ * @param memory an upper bound for their heap in bytes, see {@link SpacesBuilder#memory}
  * @param unconfirmed spaces with changes that the store has not confirmed yet
  * @param behind loaded spaces with a stored change that is refused here, for example because it exceeds the limits of the codec
  * @param isStoring whether the last commit, or renewal of the lease, has succeeded

@@ -17,6 +17,9 @@ final class Threads {
 
     private static final int READERS = 4;
 
+    /* so that upkeep which waits for the lock of a space does not hold up polling and unloading */
+    private static final int TIMERS = 2;
+
     private final String name;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
@@ -29,7 +32,7 @@ final class Threads {
     final ExecutorService readers = workers("reader", READERS);
     final ExecutorService snapshots = workers("snapshots", 1);
     final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(1, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
+            new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
 
     Threads(String name) {
         this.name = name;

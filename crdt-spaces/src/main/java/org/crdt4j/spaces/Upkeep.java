@@ -9,19 +9,18 @@ final class Upkeep {
 
     /* With many loaded spaces a round takes long. The pause then grows, so that it takes a twentieth of a thread. */
     private static final int PAUSE_FACTOR = 20;
+    private static final int ROUNDS_TO_A_THOROUGH_ONE = 10;
 
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long SHORTEST_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Engine engine;
-    private final Jobs jobs;
+
+    /* used by one round at a time */
+    private long rounds;
 
     Upkeep(Engine engine) {
         this.engine = engine;
-        jobs = new Jobs(
-                engine.threads.snapshots,
-                this::maintain,
-                failure -> engine.monitor.failed("the upkeep of a space has failed", failure));
     }
 
     void start() {
@@ -30,8 +29,7 @@ final class Upkeep {
         repeat(poll, poll, "the store cannot be polled now", engine.reader::poll);
         long trim = Math.max(SHORTEST_NANOS, Math.min(LONGEST_NANOS, idle / 2));
         repeat(trim, trim, "spaces cannot be unloaded now", engine.cache::trim);
-        long round = engine.settings.upkeep().toNanos();
-        repeat(round, round, "the upkeep has failed", this::maintainAll);
+        repeat(LONGEST_NANOS, LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
     }
 
     void pollNow() {
@@ -59,20 +57,29 @@ final class Upkeep {
     }
 
     private void maintainAll() {
-        engine.cache.values().forEach(resident -> jobs.request(resident.name));
+        boolean isThorough = ++rounds % ROUNDS_TO_A_THOROUGH_ONE == 0;
+        for (Resident resident : engine.cache.values()) {
+            if (!resident.isStale()) { // replacing it needs the store
+                attempt("the upkeep of a space has failed", () -> maintain(resident.name, isThorough));
+            }
+        }
     }
 
-    /** Lets the replica of a loaded space do what it would do between rounds of gossip. */
-    void maintain(String space) {
+    /* lets a replica do what a node would have it do */
+    private void maintain(String space, boolean isThorough) {
         Resident resident = engine.cache.acquireIfLoaded(space);
-        if (resident != null) {
-            try {
+        if (resident == null) {
+            return;
+        }
+        try {
+            resident.expire();
+            if (isThorough) {
                 byte[] unused = resident.replica.digest();
-                resident.unconfirmed.catchUp();
-                resident.replica.trim();
-            } finally {
-                engine.cache.releaseUnused(resident);
+                resident.measureIfGrown();
             }
+            resident.settle();
+        } finally {
+            engine.cache.releaseUnused(resident);
         }
     }
 }

@@ -314,8 +314,7 @@ public final class Cache<K, V extends Cached> {
             if (value == null || slot.pins.get() > 0 || !value.holders.compareAndSet(1, 0)) {
                 return false;
             }
-            if (!value.isStale() && !value.isConfirmed() && !(drains && drain(value))) {
-                value.holders.set(1);
+            if (!mayLeave(value, drains)) {
                 return false;
             }
             remove(slot);
@@ -324,6 +323,18 @@ public final class Cache<K, V extends Cached> {
             return true;
         } finally {
             slot.lock.unlock();
+        }
+    }
+
+    /* admits users again if not */
+    private boolean mayLeave(V value, boolean drains) {
+        boolean mayLeave = false;
+        try {
+            value.beforeUnloading();
+            mayLeave = value.isStale() || value.isConfirmed() || (drains && drain(value));
+            return mayLeave;
+        } finally {
+            value.holders.set(mayLeave ? 0 : 1);
         }
     }
 

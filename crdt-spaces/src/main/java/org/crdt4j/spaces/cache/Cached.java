@@ -28,6 +28,9 @@ public abstract class Cached {
     /** Whether it must be replaced before the next use. Must be quick, and stay true. */
     protected abstract boolean isStale();
 
+    /** Called while nobody uses it, before it is asked whether it is confirmed. May make last changes. */
+    protected void beforeUnloading() {}
+
     /** Whether the log has all its changes. Must not block. Only called while nobody uses the value. */
     protected abstract boolean isConfirmed();
 

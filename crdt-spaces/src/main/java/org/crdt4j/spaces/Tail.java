@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+/** Counts what a log has after its snapshot, and says when another one is due. Not thread-safe. */
+final class Tail {
+
+    /* Reading a row costs as much as this many bytes. */
+    private static final long ROW_BYTES = 64;
+    private static final long LEAST_BYTES = 16 << 10;
+
+    private long snapshotBytes;
+    private long weight;
+
+    /* A snapshot that could not be made is tried again when the tail has doubled. */
+    private long askedAt;
+
+    void add(Reading reading) {
+        if (reading.hasSnapshot) {
+            replaced(weight, reading.snapshotBytes);
+        }
+        weight += weightOf(reading);
+    }
+
+    void addRow(long bytes) {
+        weight += bytes + ROW_BYTES;
+    }
+
+    long weight() {
+        return weight;
+    }
+
+    /** Records a snapshot that was begun when the tail had some weight. */
+    void replaced(long weightBefore, long bytes) {
+        snapshotBytes = bytes;
+        weight = Math.max(0, weight - weightBefore);
+        askedAt = 0;
+    }
+
+    /** Returns true once when the tail has become long. */
+    boolean takeDue() {
+        boolean isDue = weight > Math.max(2 * askedAt, longest(snapshotBytes));
+        askedAt = isDue ? weight : askedAt;
+        return isDue;
+    }
+
+    /** Whether a snapshot is worth its cost; not if another process has just made one. */
+    static boolean isWorthASnapshot(Reading whole) {
+        return weightOf(whole) > longest(whole.snapshotBytes) / 2;
+    }
+
+    private static long weightOf(Reading reading) {
+        return reading.changeBytes + ROW_BYTES * reading.changes;
+    }
+
+    /* relative to the state, so that snapshots cost a constant for each change */
+    private static long longest(long snapshotBytes) {
+        return Math.max(LEAST_BYTES, snapshotBytes / 2);
+    }
+}
