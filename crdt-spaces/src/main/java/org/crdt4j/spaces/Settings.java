@@ -31,10 +31,8 @@ record Settings(
 
     /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
     ReplicaBuilder replica(String space) {
-        ReplicaBuilder builder = Replica.builder(PrintableText.escape(space))
-                .codec(codec)
-                .random(RANDOM)
-                .recentEventBytes(0); // the log has them
+        ReplicaBuilder builder =
+                Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM).recentEventBytes(0); // peers read the log
         configurations.forEach(each -> each.accept(builder));
         return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));
     }
