@@ -184,16 +184,14 @@ final class Engine {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        cache.refuseUses();
         boolean wasInterrupted =
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isStored = false;
         try {
+            await(allConfirmed()); // while spaces can still be replaced, as after a failover
+            cache.refuseUses();
             cache.values().forEach(Resident::expire);
-            await(CompletableFuture.allOf(cache.values().stream()
-                    .filter(resident -> !resident.isStale())
-                    .map(Resident::confirmation)
-                    .toArray(CompletableFuture<?>[]::new)));
+            await(allConfirmed());
             isStored = true;
         } finally {
             stop(isStored);
@@ -203,7 +201,15 @@ final class Engine {
         }
     }
 
-    /** Stops at once, as if the process were killed. */
+    /* Changes that were dropped earlier are reported to onLost only. */
+    private CompletableFuture<Void> allConfirmed() {
+        return CompletableFuture.allOf(cache.values().stream()
+                .filter(resident -> !resident.isStale() || resident.awaitsSuccessor())
+                .map(Resident::confirmation)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Stops at once, and leaves the lease to expire. */
     void abandon() {
         if (!isClosed.getAndSet(true)) {
             stop(false);

@@ -39,7 +39,7 @@ final class Footprint {
 
     /** Records a measurement that began at some growth. */
     void measured(long bytes, long growthBefore) {
-        measured = bytes;
+        measured = bytes + bytes / 8; // the measurement is off by up to a tenth
         growth = Math.max(0, growth - growthBefore);
     }
 

@@ -17,7 +17,7 @@ final class Leases {
     Leases(Store store, Duration duration) {
         this.store = store;
         this.duration = duration;
-        current = new Tenure(store.lease(duration));
+        current = new Tenure(store, duration);
     }
 
     /** Returns the identity of the last lease, without taking a new one. */
@@ -36,7 +36,7 @@ final class Leases {
                 throw Engine.closed();
             }
             if (current.isOver()) {
-                current = new Tenure(store.lease(duration));
+                current = new Tenure(store, duration);
             }
             return current;
         } finally {

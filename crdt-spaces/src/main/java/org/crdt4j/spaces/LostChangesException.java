@@ -13,7 +13,7 @@ public final class LostChangesException extends RuntimeException {
 
     /** Why changes were dropped. */
     public enum Reason {
-        /** The process lost its identity: it was silent for longer than its lease, or the database was restored or replaced. */
+        /** The process lost its identity: it did not reach the store for longer than its {@linkplain SpacesBuilder#lease lease}. */
         FENCED,
 
         /** The space was deleted. */
@@ -40,7 +40,7 @@ public final class LostChangesException extends RuntimeException {
 
     private static String describe(Reason reason) {
         return switch (reason) {
-            case FENCED -> "another process has taken this one's identity, or the database was restored";
+            case FENCED -> "this process has lost its identity";
             case DELETED -> "the space was deleted";
             case CLOSED -> "the store did not confirm them before the spaces were closed";
         };

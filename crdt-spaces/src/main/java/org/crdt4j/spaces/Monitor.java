@@ -73,7 +73,9 @@ final class Monitor {
 
     void fenced(String reason) {
         fences.increment();
-        LOGGER.log(Level.WARNING, "this process continues under another identity: {0}", reason);
+        if (!isClosed) {
+            LOGGER.log(Level.WARNING, "this process continues under another identity: {0}", reason);
+        }
     }
 
     /** After closing, the caller's thread tells the application, since the process may be about to end. */

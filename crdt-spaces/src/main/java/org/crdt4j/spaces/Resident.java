@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +36,7 @@ final class Resident extends Cached {
     /* All entries up to here are applied. The tag is 0 while a later one is refused. */
     private volatile Head head = Head.NONE;
     private volatile boolean isBehind;
+    private volatile boolean isSucceeded;
     private volatile @Nullable LostChangesException lost;
 
     Resident(Engine engine, String name) {
@@ -65,12 +65,9 @@ final class Resident extends Cached {
         measure();
         admit.run();
         if (before != null) {
-            before.end(before.generation() == generation() ? Reason.FENCED : Reason.DELETED);
+            succeed(before, isWhole);
         }
         if (isWhole) { // a refused entry may have events of the identity, so the replica then keeps its random one
-            if (before != null && before.generation() == generation()) {
-                recover(before);
-            }
             ReplicaId identity = Tenure.identity(mine.lease.identity(), name, generation());
             unconfirmed.setStored(identity, replica.version().get(identity));
             replica.succession().resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
@@ -85,17 +82,38 @@ final class Resident extends Cached {
         }
     }
 
-    /* A restored store may lack changes that it had confirmed. They are written again, unless they are mixed with unconfirmed ones. */
-    private void recover(Resident before) {
-        VersionVector stored = replica.version();
-        if (stored.covers(before.replica.version()) || !before.isConfirmed()) {
-            return;
+    private void succeed(Resident before, boolean isWhole) {
+        boolean isSameSpace = before.generation() == generation();
+        boolean takesAll = before.awaitsSuccessor();
+        if (isSameSpace && isWhole && (takesAll || before.isConfirmed())) {
+            recover(before, takesAll);
         }
-        List<byte[]> missing = new ArrayList<>();
-        before.replica.messagesSince(stored).forEachRemaining(missing::add);
-        if (before.isConfirmed()) { // a thread may have been in the middle of a change
+        before.isSucceeded = true;
+        if (!takesAll || !before.unconfirmed.isEmpty()) {
+            before.end(generation() > before.generation() ? Reason.DELETED : Reason.FENCED);
+        }
+    }
+
+    /* A restored store may lack changes that it had confirmed, so they are written again. Unconfirmed ones go with them only if no other
+     * process can have used their numbers. */
+    private void recover(Resident before, boolean takesAll) {
+        Unconfirmed.Batch open = before.unconfirmed.batch();
+        VersionVector stored = replica.version();
+        if (!stored.covers(before.replica.version())) {
+            List<byte[]> missing = before.replica.deltasSince(stored);
+            if (!takesAll && !before.isConfirmed()) {
+                return; // a thread was in the middle of a change
+            }
             merge(missing);
         }
+        if (takesAll && open != null) {
+            before.unconfirmed.handOver(open, confirmation());
+        }
+    }
+
+    /** Whether its lease has ended, but its unconfirmed changes can still be stored by the resident that replaces it. */
+    boolean awaitsSuccessor() {
+        return lost == null && !isSucceeded && tenure().wasNeverShared();
     }
 
     /** Applies and stores changes of other replicas. */
@@ -130,6 +148,7 @@ final class Resident extends Cached {
                 isBehind = refused != null;
             }
         }
+        replica.trim();
         snapshotIfDue();
         return refused == null;
     }

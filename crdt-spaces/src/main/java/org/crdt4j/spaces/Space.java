@@ -65,7 +65,7 @@ public final class Space extends RoutedObjects {
         Objects.requireNonNull(changes, "changes");
         return Caller.confirm(() -> {
             Resident loaded = engine.cache.peek(name);
-            if (loaded != null && !loaded.isStale()) {
+            if (loaded != null && (!loaded.isStale() || loaded.awaitsSuccessor())) {
                 Caller.note(loaded);
             }
             changes.run();

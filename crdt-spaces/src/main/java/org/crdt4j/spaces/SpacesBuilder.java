@@ -100,7 +100,7 @@ public final class SpacesBuilder {
 
     /**
      * Sets how long this process keeps its identity without reaching the store, 30 seconds by default. After that, a process that starts may
-     * take it, and the unconfirmed changes here are {@linkplain #onLost lost}.
+     * take it, and the unconfirmed changes here are {@linkplain #onLost lost}. Choose more than a failover of the database takes.
      */
     public SpacesBuilder lease(Duration time) {
         lease = positive(time, "lease");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.time.Duration;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.store.Store;
 
@@ -8,10 +9,47 @@ import org.crdt4j.spaces.store.Store;
 final class Tenure {
 
     final Store.Lease lease;
+    private final Duration duration;
     private volatile boolean isOver;
+    private volatile boolean wasNeverShared;
+    private volatile Moment renewed;
 
-    Tenure(Store.Lease lease) {
-        this.lease = lease;
+    /* Both clocks are asked, since the first stops while the machine sleeps, and the second can be set back. */
+    record Moment(long nanos, long millis) {
+
+        static Moment now() {
+            return new Moment(System.nanoTime(), System.currentTimeMillis());
+        }
+
+        boolean isWithin(Duration time) {
+            return System.nanoTime() - nanos < time.toNanos() && System.currentTimeMillis() - millis < time.toMillis();
+        }
+    }
+
+    /** Takes a lease. */
+    Tenure(Store store, Duration duration) {
+        this.duration = duration;
+        renewed = Moment.now();
+        lease = store.lease(duration);
+    }
+
+    /** Records a commit that was begun at some moment. */
+    void renewed(Moment begun) {
+        renewed = begun;
+    }
+
+    /**
+     * Ends it because the store was restored or replaced. Nobody gets the identity afterwards, but if the lease has expired, somebody may have
+     * got it before.
+     */
+    void endByRestore() {
+        wasNeverShared = renewed.isWithin(duration);
+        isOver = true;
+    }
+
+    /** Whether it has ended, and no other process has had the identity since it began. */
+    boolean wasNeverShared() {
+        return wasNeverShared;
     }
 
     boolean isOver() {

@@ -75,6 +75,7 @@ final class Upkeep {
             resident.expire();
             if (isThorough) {
                 byte[] unused = resident.replica.digest();
+                resident.replica.trim();
                 resident.measureIfGrown();
             }
             resident.settle();

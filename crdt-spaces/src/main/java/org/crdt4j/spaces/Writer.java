@@ -126,7 +126,7 @@ final class Writer implements Runnable {
         for (Resident resident : taken) {
             Unconfirmed.Batch batch = resident.unconfirmed.batch();
             if (resident.tenure() != tenure || resident.isStale()) {
-                drop(resident, Reason.FENCED);
+                replace(resident);
             } else if (batch != null && !names.add(resident.name)) {
                 request(resident); // the other one has ended meanwhile
             } else if (batch != null) {
@@ -141,16 +141,20 @@ final class Writer implements Runnable {
             return;
         }
         try {
-            long begun = System.nanoTime();
+            Tenure.Moment begun = Tenure.Moment.now();
             landed(flights, tenure.lease.append(appends));
-            renewAt = begun + renewalNanos;
+            tenure.renewed(begun);
+            renewAt = begun.nanos() + renewalNanos;
             if (distrusted == tenure) {
                 fence(tenure, "the log of a space has gone back");
                 tenure.lease.release();
             }
         } catch (FencedException fenced) {
+            if (fenced.restored()) {
+                tenure.endByRestore();
+            }
             fence(tenure, String.valueOf(fenced.getMessage()));
-            taken.forEach(resident -> drop(resident, Reason.FENCED));
+            taken.forEach(this::replace); // one that is still being loaded is not in the cache
         }
         forget(distrusted);
     }
@@ -161,7 +165,8 @@ final class Writer implements Runnable {
         for (Flight flight : flights) {
             Store.Head head = heads.get(flight.resident.name);
             if (head == null) {
-                drop(flight.resident, Reason.DELETED);
+                flight.resident.end(Reason.DELETED);
+                replace(flight.resident);
             } else {
                 flight.resident.stored(flight.batch, flight.bytes, head);
             }
@@ -169,20 +174,19 @@ final class Writer implements Runnable {
     }
 
     private void fence(Tenure tenure, String reason) {
-        if (!tenure.isOver()) {
-            tenure.end();
-            engine.monitor.fenced(reason);
-        }
+        tenure.end();
+        engine.monitor.fenced(reason);
         for (Resident resident : engine.cache.values()) {
             if (resident.tenure() == tenure) {
-                drop(resident, Reason.FENCED);
+                replace(resident);
             }
         }
     }
 
-    /* the reader replaces it */
-    private void drop(Resident resident, Reason reason) {
-        resident.end(reason);
+    private void replace(Resident resident) {
+        if (!resident.awaitsSuccessor()) {
+            resident.end(Reason.FENCED);
+        }
         engine.reader.request(resident.name);
     }
 

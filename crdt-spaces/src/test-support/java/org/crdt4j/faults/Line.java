@@ -47,7 +47,7 @@ public final class Line {
     private final Map<String, Held> before = new ConcurrentHashMap<>();
     private final Map<String, Held> after = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
-    private volatile Store real;
+    private final Store real;
     private volatile Store.Lease lease;
     private volatile boolean isCut;
     private volatile boolean isDeaf;
@@ -148,10 +148,5 @@ public final class Line {
     /** Frees the identity of the process without telling it, as the end of its lease does for the next process that starts. */
     public void loseLease() {
         lease.release();
-    }
-
-    /** Leads further calls to another store. The lease stays with the first. */
-    public void leadTo(Store other) {
-        real = other;
     }
 }

@@ -183,7 +183,23 @@ public final class Unconfirmed {
 
     /** Records that the log has a batch. */
     public void confirm(Batch batch) {
-        synchronized (this) {
+        remove(batch);
+        confirmations.confirm(batch.number);
+    }
+
+    /** Records that another replica has taken a batch over. It counts as confirmed when that replica's future completes. */
+    public void handOver(Batch batch, CompletableFuture<Void> successor) {
+        remove(batch);
+        var unused = successor.whenComplete((stored, failure) -> {
+            if (failure == null) {
+                confirmations.confirm(batch.number);
+            } else {
+                fail(failure instanceof RuntimeException reason ? reason : new IllegalStateException(failure));
+            }
+        });
+    }
+
+    private synchronized void remove(Batch batch) {
             int count = 0;
             Change own = null;
             while (count < changes.size() && changes.get(count).number <= batch.number) {
@@ -199,8 +215,6 @@ public final class Unconfirmed {
                 changes.trimToSize();
                 foldAt = FOLD_BYTES;
             }
-        }
-        confirmations.confirm(batch.number);
     }
 
     /** Returns a future that completes when the log has all changes so far. The caller must not hold the replica's lock. */
