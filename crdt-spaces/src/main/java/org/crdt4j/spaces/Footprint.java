@@ -15,6 +15,7 @@ final class Footprint {
     private static final long USUAL_HEAP_OF_A_BYTE = 12;
     private static final long HEAP_OF_AN_UNCONFIRMED_BYTE = 3;
     private static final long LEAST_GROWTH = 4 << 10;
+    private static final long LOOSE = 8;
 
     private long measured;
     private long growth;
@@ -35,6 +36,11 @@ final class Footprint {
     /** Whether a measurement could halve the bound. Its cost is then a constant for each change. */
     boolean hasDoubled() {
         return growth > Math.max(LEAST_GROWTH, measured);
+    }
+
+    /** Whether the bound says so little that it should be measured even while memory is plentiful. */
+    boolean isLoose() {
+        return growth > LOOSE * (measured + 8 * LEAST_GROWTH);
     }
 
     /** Records a measurement that began at some growth. */

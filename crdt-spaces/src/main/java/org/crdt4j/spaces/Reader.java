@@ -104,8 +104,4 @@ final class Reader {
         return now.position() < known.position()
                 || (now.position() == known.position() && known.tag() != 0 && now.tag() != known.tag());
     }
-
-    boolean isIdle() {
-        return jobs.isIdle();
-    }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
@@ -29,6 +30,9 @@ final class Resident extends Cached {
     private final Footprint footprint = new Footprint();
     private final Tail tail = new Tail();
     private volatile boolean hasDoubled;
+
+    /* Two readers at once would mix the pieces of a large change. */
+    private final ReentrantLock applying = new ReentrantLock();
 
     /* null until it is loaded */
     private volatile @Nullable Tenure tenure;
@@ -131,7 +135,12 @@ final class Resident extends Cached {
             }
             grow(reading.snapshotBytes + reading.changeBytes);
         }
-        apply(reading);
+        applying.lock();
+        try {
+            apply(reading);
+        } finally {
+            applying.unlock();
+        }
     }
 
     /* The head stops before an entry that is refused, so that entry is read again. */
@@ -165,12 +174,16 @@ final class Resident extends Cached {
         account();
     }
 
-    /** Must follow each use, outside the lock of the replica. While memory is plentiful, a loose bound does no harm. */
+    /** Must follow each use, outside the lock of the replica. */
     void settle() {
         unconfirmed.catchUp();
-        if (hasDoubled && engine.cache.bytes() > engine.settings.memory() / 2) {
+        if (hasDoubled && (engine.cache.bytes() > engine.settings.memory() / 2 || isLoose())) {
             measure();
         }
+    }
+
+    private synchronized boolean isLoose() {
+        return footprint.isLoose();
     }
 
     /** Tightens the bound of the heap if that is worth the time. */

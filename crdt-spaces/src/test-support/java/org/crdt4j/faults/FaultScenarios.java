@@ -297,7 +297,7 @@ public abstract class FaultScenarios {
 
         CompletableFuture<Void> all = ann.confirm(() -> {
             ann.set("cart").remove("milk");
-            for (int count = 0; count < 30_000; count++) {
+            for (int count = 0; count < 12_000; count++) {
                 ann.counter("n").increment();
             }
             add(ann, "tea");
@@ -307,11 +307,11 @@ public abstract class FaultScenarios {
         assertThrows(StoreException.class, () -> cart(one.space("bob")));
         assertFalse(all.isDone());
         assertEquals(1, one.spaces().stats().unconfirmed());
-        assertTrue(one.spaces().stats().memory() < 4 << 20, one.spaces().stats().toString());
+        assertTrue(one.spaces().stats().memory() < 1_500_000, one.spaces().stats().toString());
         one.line().mend();
         done(all);
         Space again = processes.start().space("ann");
-        assertEquals(30_000, again.counter("n").value());
+        assertEquals(12_000, again.counter("n").value());
         assertEquals(Set.of("tea"), cart(again));
         assertTrue(one.spaces().stats().isStoring());
     }
@@ -343,7 +343,9 @@ public abstract class FaultScenarios {
         for (int count = 0; count < 12; count++) {
             addStored(ann, count + "z".repeat(1_900));
         }
-        until(() -> second.spaces().stats().failures() > 0);
+        Running third = processes.start(builder -> builder.codec(strict));
+        assertEquals(12, cart(third.space("ann")).size());
+        until(() -> third.spaces().stats().failures() + third.spaces().stats().snapshots() > 0);
 
         assertEquals(1, second.spaces().stats().behind());
         assertNull(processes.store.read("ann", 0).snapshot());

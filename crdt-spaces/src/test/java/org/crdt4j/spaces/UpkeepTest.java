@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What spaces do by themselves: snapshots, compaction and expiry. */
+final class UpkeepTest {
+
+    private final AtomicLong millis = new AtomicLong(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
+    private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
+    private final Processes processes = new Processes(new MemoryStore(clock, new SplittableRandom(1)));
+
+    @AfterEach
+    void close() {
+        processes.close();
+    }
+
+    private SpacesBuilder timed(SpacesBuilder builder) {
+        return builder.lease(Duration.ofDays(1_000))
+                .replicas(replica -> replica.time(clock).ticker(() -> TimeUnit.MILLISECONDS.toNanos(millis.get())));
+    }
+
+    private void pass(Duration time) {
+        millis.addAndGet(time.toMillis());
+    }
+
+    /* writes until the log is replaced, and returns the size of the snapshot */
+    private int snapshot(Running running, String name) {
+        Space space = running.space(name);
+        long position = processes.store.read(name, 0).head().position();
+        while (true) {
+            stored(space, () -> space.register("filler").assign("x".repeat(2_000)));
+            until(running.spaces().engine.snapshots::isIdle);
+            Store.Snapshot made = processes.store.read(name, 0).snapshot();
+            if (made != null && made.position() > position) {
+                return made.data().length - 2_000;
+            }
+        }
+    }
+
+    @Test
+    void log_staysShort_evenIfEachProcessWritesOnce() {
+        for (int start = 0; start < 200; start++) {
+            Running once = processes.start();
+            stored(once.space("ann"), () -> once.space("ann").counter("x".repeat(100)).increment());
+            until(once.spaces().engine.snapshots::isIdle);
+            once.spaces().close();
+        }
+
+        assertTrue(processes.store.read("ann", 0).entries().size() < 100);
+        assertEquals(200, processes.start().space("ann").counter("x".repeat(100)).value());
+    }
+
+    @Test
+    void snapshot_dropsDeletedObjects_alsoForAProcessThatHasMissedTheDeletion() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        stored(ann, () -> {
+            for (int index = 0; index < 200; index++) {
+                ann.set("cart/" + index).add("milk");
+            }
+        });
+        Space late = processes.start(new Line(processes.store).deaf(), same -> same).space("ann");
+        assertEquals(200, late.names("cart/", "", 999).size());
+        stored(ann, () -> ann.names("cart/", "", 999).forEach(name -> ann.set(name).delete()));
+
+        assertTrue(snapshot(one, "ann") < 300);
+
+        stored(late, () -> late.set("cart/7").add("tea"));
+        stored(ann, () -> ann.set("cart/8").add("rice"));
+        for (Space each : List.of(ann, late, processes.start().space("ann"))) {
+            each.refresh();
+            assertEquals(List.of("cart/7", "cart/8"), each.names("cart/", "", 999));
+            assertEquals(List.of("tea"), List.copyOf(each.set("cart/7").snapshot()));
+        }
+    }
+
+    @Test
+    void objectPastItsTimeToLive_isGoneAtTheNextLoad() {
+        Duration hour = Duration.ofHours(1);
+        Running first = processes.start(builder -> timed(builder).timeToLive("cart", hour));
+        first.space("ann").set("cart").add("milk");
+        first.space("ann").set("wishes").add("tea");
+        first.spaces().close();
+        pass(hour.dividedBy(2));
+        Running second = processes.start(builder -> timed(builder).timeToLive("cart", hour));
+        assertEquals(List.of("cart", "wishes"), second.space("ann").names("", "", 9));
+        second.spaces().close();
+
+        pass(hour);
+
+        Running third = processes.start(builder -> timed(builder).timeToLive("cart", hour));
+        assertEquals(List.of("wishes"), third.space("ann").names("", "", 9));
+    }
+
+    @Test
+    void entryOfAnExpiringMap_leavesALoadedSpace_andItsListenerHearsThat() {
+        Space ann = processes.start(this::timed).space("ann");
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        ann.expiringMap("online").put("phone", true, Duration.ofSeconds(5));
+        ann.onChange("online", heard::add);
+
+        pass(Duration.ofMinutes(5));
+
+        until(() -> !heard.isEmpty());
+        assertTrue(ann.expiringMap("online").isEmpty());
+    }
+
+    @Test
+    void processWhoseClockIsBehind_seesAndOverwritesWhatIsStored() {
+        Running ahead = processes.start(builder -> builder.replicas(replica -> replica.time(
+                () -> clock.instant().plus(Duration.ofHours(3)))));
+        Running behind = processes.start(this::timed);
+        stored(ahead.space("ann"), () -> ahead.space("ann").register("name").assign("Anne"));
+        Space ann = behind.space("ann");
+
+        assertEquals(Optional.of("Anne"), ann.register("name").value());
+        stored(ann, () -> ann.register("name").assign("Ann"));
+        snapshot(behind, "ann");
+
+        assertEquals(Optional.of("Ann"), ann.register("name").value());
+        assertEquals(Optional.of("Ann"), processes.start(this::timed).space("ann").register("name").value());
+    }
+}
