@@ -26,6 +26,10 @@ final class Reading {
     final int changes;
     long snapshotBytes;
     long changeBytes;
+
+    /** The time of the last change, or 0. */
+    long lastMillis;
+
     private final List<Part> parts = new ArrayList<>();
 
     /**
@@ -50,6 +54,7 @@ final class Reading {
         for (Store.Entry entry : log.entries()) {
             changeBytes += add(space, position, entry.data());
             position = entry.position();
+            lastMillis = entry.time().toEpochMilli();
         }
     }
 

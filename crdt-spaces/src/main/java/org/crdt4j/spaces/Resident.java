@@ -146,7 +146,6 @@ final class Resident extends Cached {
     /* The head stops before an entry that is refused, so that entry is read again. */
     private boolean apply(Reading reading) {
         Reading.Refused refused = reading.applyTo(replica);
-        replica.trim();
         if (refused != null && !isBehind) {
             engine.monitor.refused(name, refused.reason());
         }

@@ -4,8 +4,11 @@ package org.crdt4j.spaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.cache.Replay;
 
 /**
@@ -32,10 +35,14 @@ final class Snapshots {
     private void make(String space) {
         Resident resident = engine.cache.peek(space);
         long tail = resident == null ? 0 : resident.tail();
+        Milestones milestones = new Milestones(engine.store, space);
         Reading whole = new Reading(engine.store, space, 0);
         long bytes = whole.snapshotBytes;
         if (Tail.isWorthASnapshot(whole)) {
-            List<byte[]> state = stateOf(space, whole);
+            List<byte[]> state = stateOf(space, whole, copy -> {
+                compact(copy, milestones.stability(whole));
+                milestones.add(whole, copy.version());
+            });
             if (engine.archive.snapshot(engine.store, space, whole.head, Entries.pack(state))) {
                 engine.monitor.snapshots.increment();
             }
@@ -43,17 +50,52 @@ final class Snapshots {
         }
         if (resident != null) {
             resident.snapshotMade(tail, bytes);
+            compactLoaded(space, whole.head, milestones.stability(whole));
         }
     }
 
-    /* The log is deleted afterwards, so the state is read back first. */
+    /* a space that stays loaded never reads the snapshot */
+    private void compactLoaded(String space, Store.Head read, Stability stability) {
+        if (stability.seenByActive().isEmpty()) {
+            return;
+        }
+        engine.reader.refresh(space);
+        Resident resident = engine.cache.acquireIfLoaded(space);
+        if (resident == null) {
+            return;
+        }
+        try {
+            Store.Head reached = resident.head();
+            if (reached.generation() == read.generation() && reached.position() >= read.position()) {
+                compact(resident.replica, stability);
+            }
+        } finally {
+            engine.cache.releaseUnused(resident);
+        }
+    }
+
+    /* texts and counters drop in the second pass what they have found in the first */
+    private static void compact(Replica replica, Stability stability) {
+        if (!stability.seenByActive().isEmpty() && replica.version().covers(stability.seenByActive())) {
+            replica.compact(stability);
+            replica.compact(stability);
+        }
+    }
+
+    /** Returns the state after a log, without compacting it. */
     List<byte[]> stateOf(String space, Reading whole) {
+        return stateOf(space, whole, copy -> {});
+    }
+
+    /* The log is deleted afterwards, so the state is read back first. */
+    private List<byte[]> stateOf(String space, Reading whole, Consumer<Replica> compaction) {
         List<byte[]> state = new ArrayList<>();
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. */
         try (Replica copy =
                 engine.settings.replica(space).retention(Duration.ZERO).open()) {
             fill(copy, space, whole);
+            compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects
             version = copy.version();
             copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);

@@ -85,7 +85,7 @@ final class ConvergenceTest {
     }
 
     @Test
-    void changeThatIsTooLargeForAMessage_isStored_andReadBackByItsWriter() {
+    void changeThatIsTooLargeForAMessage_mayBeStoredTwice_andReadBackByItsWriter() {
         Codec small = Codec.standard().with(Limits.defaults().withMaxValueBytes(10_000).withMaxMessageBytes(50_000));
         Running one = processes.start(new Line(processes.store).deaf(), builder -> builder.codec(small));
         Space ann = one.space("ann");
@@ -93,13 +93,15 @@ final class ConvergenceTest {
         ann.set("numbers").add(-1);
         stored(other, () -> other.set("numbers").add(-2));
 
+        one.line().holdAfter("append").fail();
         done(ann.confirm(() -> ann.set("numbers").addAll(IntStream.range(0, 40_000).boxed().toList())));
         stored(ann, () -> ann.set("numbers").remove(7));
 
-        for (Space each : List.of(ann, other, processes.start(builder -> builder.codec(small)).space("ann"))) {
+        Running fresh = processes.start(builder -> builder.codec(small));
+        for (Space each : List.of(ann, other, fresh.space("ann"))) {
             each.refresh();
             assertEquals(40_001, each.set("numbers").size());
         }
-        assertEquals(0, one.spaces().stats().behind());
+        assertEquals(0, one.spaces().stats().behind() + fresh.spaces().stats().behind());
     }
 }

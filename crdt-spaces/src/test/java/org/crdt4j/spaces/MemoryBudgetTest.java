@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("slow")
 final class MemoryBudgetTest {
 
-    private static final long BUDGET = 8 << 20;
+    private static final long BUDGET = 4 << 20;
 
     private static final Map<String, Consumer<Space>> SHAPES = Map.of(
             "small", space -> times(5, index -> space.set("cart").add("item " + index)),

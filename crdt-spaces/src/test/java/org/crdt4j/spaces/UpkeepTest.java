@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +95,95 @@ final class UpkeepTest {
             assertEquals(List.of("cart/7", "cart/8"), each.names("cart/", "", 999));
             assertEquals(List.of("tea"), List.copyOf(each.set("cart/7").snapshot()));
         }
+    }
+
+    /** The snapshot has dropped the objects, or compacted them, before the changes of a process that was cut off arrive. */
+    @Test
+    void lateChanges_toWhatWasDeletedMeanwhile_mergeAsBetweenTwoReplicas() {
+        Running one = processes.start(this::timed);
+        for (int repeats : new int[] {1, 6_000}) { // as single changes, and folded
+            String name = "ann" + repeats;
+            Space ann = one.space(name);
+            Running cutOff = processes.start(new Line(processes.store).deaf(), this::timed);
+            Space late = cutOff.space(name);
+            stored(late, () -> edit(late, "a", 1));
+            ann.refresh();
+            cutOff.line().cut();
+            edit(late, "b", repeats);
+            stored(ann, () -> deleteAll(ann));
+            for (int round = 0; round < 3; round++) {
+                snapshot(one, name);
+                pass(Duration.ofHours(1));
+            }
+            cutOff.line().mend();
+            stored(late, () -> {});
+
+            Replica first = Replica.builder("first").time(clock).open();
+            Replica second = Replica.builder("second").time(clock).open();
+            edit(second, "a", 1);
+            first.receiveAll(second.deltasSince(first.version()));
+            edit(second, "b", repeats);
+            deleteAll(first);
+            first.receiveAll(second.deltasSince(first.version()));
+            Running fresh = processes.start(this::timed);
+            for (Space each : List.of(ann, late, fresh.space(name))) {
+                each.refresh();
+                assertEquals(values(first), values(each));
+            }
+            assertEquals(0, fresh.spaces().stats().behind() + one.spaces().stats().behind());
+        }
+    }
+
+    private static void edit(ReplicaObjects objects, String item, int increments) {
+        objects.text("text").append(item);
+        objects.movableList("list").add(item);
+        objects.map("map").put(item, item);
+        objects.counterMap("counts").increment("key", 3);
+        objects.lastWriterWinsSet("set").add(item);
+        for (int count = 0; count < increments; count++) {
+            objects.counter("counter").increment();
+        }
+    }
+
+    private static void deleteAll(ReplicaObjects objects) {
+        objects.text("text").delete();
+        objects.movableList("list").delete();
+        objects.map("map").delete();
+        objects.counterMap("counts").delete();
+        objects.lastWriterWinsSet("set").remove("a");
+        objects.counter("counter").delete();
+    }
+
+    private static String values(ReplicaObjects objects) {
+        return List.of(
+                        objects.text("text"),
+                        objects.movableList("list").snapshot(),
+                        objects.map("map").snapshot(),
+                        objects.counterMap("counts").snapshot(),
+                        objects.lastWriterWinsSet("set").snapshot(),
+                        objects.counter("counter").value())
+                .toString();
+    }
+
+    @Test
+    void tombstones_leaveTheSnapshotAndTheLoadedSpace_afterAWeek() {
+        Running one = processes.start(this::timed);
+        Space ann = one.space("ann");
+        stored(ann, () -> {
+            for (int index = 0; index < 300; index++) {
+                ann.lastWriterWinsSet("set").add("item " + index);
+                ann.lastWriterWinsSet("set").remove("item " + (index - 1));
+            }
+        });
+        snapshot(one, "ann");
+        pass(Duration.ofDays(6));
+        assertTrue(snapshot(one, "ann") > 3_000);
+
+        pass(Duration.ofDays(2));
+
+        assertTrue(snapshot(one, "ann") < 500);
+        assertTrue(ann.explain("set").orElseThrow().bytes() < 500);
+        assertEquals(1, processes.start().space("ann").lastWriterWinsSet("set").size());
     }
 
     @Test

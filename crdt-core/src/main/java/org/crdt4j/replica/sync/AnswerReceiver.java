@@ -112,7 +112,8 @@ final class AnswerReceiver {
         Reaction reaction = lost.isEmpty()
                 ? askForStates(advance.answer().sender())
                 : Reactions.replying(List.of(replies.encode(new Message.Again(advance.answer(), lost))));
-        return Reactions.waiting(reaction, answers.containsKey(advance.answer()));
+        /* the pieces of a row are skipped when an answer comes again, so its parts are then never complete */
+        return Reactions.waiting(reaction, !isDone && answers.containsKey(advance.answer()));
     }
 
     /* a whole state replaces the many messages that are kept of an unreadable object */
