@@ -101,6 +101,7 @@ final class Milestones {
         String text = kept.stream()
                 .map(each -> each.millis + " " + each.version.toText())
                 .collect(Collectors.joining("\n", FORMAT + "\n", ""));
-        store.mark(space, whole.head.generation(), MARK, stored, Map.of(MARK, text.getBytes(StandardCharsets.US_ASCII)));
+        store.mark(
+                space, whole.head.generation(), MARK, stored, Map.of(MARK, text.getBytes(StandardCharsets.US_ASCII)));
     }
 }

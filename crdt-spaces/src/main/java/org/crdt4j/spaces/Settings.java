@@ -31,7 +31,8 @@ record Settings(
 
     /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
     ReplicaBuilder replica(String space) {
-        ReplicaBuilder builder = Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
+        ReplicaBuilder builder =
+                Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
         builder.recentEventBytes(0); // other processes read them from the log
         configurations.forEach(each -> each.accept(builder));
         return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.store.Store;
 
 /**
  * Replaces long logs by snapshots. They are made from the store alone, so any process can make them, and they have exactly the changes up to

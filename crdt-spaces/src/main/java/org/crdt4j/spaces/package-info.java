@@ -8,6 +8,7 @@
  * <ul>
  *   <li>A resident belongs to one lease and one generation of its space. It is read after the lease was taken, and written only under that
  *       lease. When either ends it is replaced, never repaired: a successor uses the numbers of its unconfirmed events for other changes.
+ *       They are carried over only after a restore, and only if the lease cannot have expired before.
  *   <li>The identity in a space is derived from the lease, the name and the generation. So events of a deleted space, or of another space
  *       that was imported, never have the numbers of new ones.
  *   <li>Only what is confirmed is unloaded.

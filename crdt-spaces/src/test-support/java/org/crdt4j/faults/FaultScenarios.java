@@ -307,7 +307,8 @@ public abstract class FaultScenarios {
         assertThrows(StoreException.class, () -> cart(one.space("bob")));
         assertFalse(all.isDone());
         assertEquals(1, one.spaces().stats().unconfirmed());
-        assertTrue(one.spaces().stats().memory() < 1_500_000, one.spaces().stats().toString());
+        assertTrue(
+                one.spaces().stats().memory() < 1_500_000, one.spaces().stats().toString());
         one.line().mend();
         done(all);
         Space again = processes.start().space("ann");

@@ -42,13 +42,15 @@ final class ConvergenceTest {
         System.out.println("seed " + seed);
         int writes = Scale.of(1_500);
         List<Running> all = IntStream.range(0, 2)
-                .mapToObj(index -> processes.start(builder -> builder.memory(150_000).unloadAfter(Duration.ofMillis(5))))
+                .mapToObj(index ->
+                        processes.start(builder -> builder.memory(150_000).unloadAfter(Duration.ofMillis(5))))
                 .toList();
         List<CompletableFuture<Void>> threads = new ArrayList<>();
         for (int thread = 0; thread < 4; thread++) {
             Running running = all.get(thread % 2);
             SplittableRandom random = new SplittableRandom(seed + thread);
-            threads.add(CompletableFuture.runAsync(() -> write(running, random, writes), task -> new Thread(task).start()));
+            threads.add(
+                    CompletableFuture.runAsync(() -> write(running, random, writes), task -> new Thread(task).start()));
         }
         threads.forEach(Processes::done);
 
@@ -62,7 +64,9 @@ final class ConvergenceTest {
             assertEquals(2, VersionVector.parse(space.readToken().toText()).size());
             for (Running each : all) {
                 each.space(space.name()).refresh();
-                assertEquals(space.text("marks").toString(), each.space(space.name()).text("marks").toString());
+                assertEquals(
+                        space.text("marks").toString(),
+                        each.space(space.name()).text("marks").toString());
                 assertEquals(List.of(), each.losses());
             }
         }
@@ -86,7 +90,8 @@ final class ConvergenceTest {
 
     @Test
     void changeThatIsTooLargeForAMessage_mayBeStoredTwice_andReadBackByItsWriter() {
-        Codec small = Codec.standard().with(Limits.defaults().withMaxValueBytes(10_000).withMaxMessageBytes(50_000));
+        Codec small = Codec.standard()
+                .with(Limits.defaults().withMaxValueBytes(10_000).withMaxMessageBytes(50_000));
         Running one = processes.start(new Line(processes.store).deaf(), builder -> builder.codec(small));
         Space ann = one.space("ann");
         Space other = processes.start(builder -> builder.codec(small)).space("ann");
@@ -94,7 +99,8 @@ final class ConvergenceTest {
         stored(other, () -> other.set("numbers").add(-2));
 
         one.line().holdAfter("append").fail();
-        done(ann.confirm(() -> ann.set("numbers").addAll(IntStream.range(0, 40_000).boxed().toList())));
+        done(ann.confirm(() ->
+                ann.set("numbers").addAll(IntStream.range(0, 40_000).boxed().toList())));
         stored(ann, () -> ann.set("numbers").remove(7));
 
         Running fresh = processes.start(builder -> builder.codec(small));

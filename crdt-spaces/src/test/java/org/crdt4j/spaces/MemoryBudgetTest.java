@@ -29,7 +29,8 @@ final class MemoryBudgetTest {
 
     private static final Map<String, Consumer<Space>> SHAPES = Map.of(
             "small", space -> times(5, index -> space.set("cart").add("item " + index)),
-            "many objects", space -> times(200, index -> space.counter("c" + index).increment()),
+            "many objects",
+                    space -> times(200, index -> space.counter("c" + index).increment()),
             "multimap", space -> times(500, index -> space.multiMap("m").put(index, 1)),
             "text", space -> times(500, index -> space.text("t").insert(index / 2, "a")),
             "long value", space -> space.register("r").assign("x".repeat(100_000)));
@@ -50,29 +51,33 @@ final class MemoryBudgetTest {
         long least = Long.MAX_VALUE;
         for (int round = 0; round < 4; round++) {
             System.gc();
-            least = Math.min(least, Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+            least = Math.min(
+                    least,
+                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
         }
         return least;
     }
 
     @TestFactory
     Stream<DynamicTest> loadedSpaces_stayWithinTheBudget_andUseMuchOfIt() {
-        return SHAPES.keySet().stream().sorted().map(shape -> DynamicTest.dynamicTest(shape, () -> {
-            Running writer = processes.start(builder -> builder.memory(BUDGET));
-            int count = 0;
-            while (count < 2 * writer.spaces().stats().loaded() + 10) {
-                Space space = writer.space(shape + count++);
-                stored(space, () -> SHAPES.get(shape).accept(space));
-            }
-            long written = heapOf(writer);
-            assertTrue(written <= BUDGET, "written: " + written);
+        return SHAPES.keySet().stream()
+                .sorted()
+                .map(shape -> DynamicTest.dynamicTest(shape, () -> {
+                    Running writer = processes.start(builder -> builder.memory(BUDGET));
+                    int count = 0;
+                    while (count < 2 * writer.spaces().stats().loaded() + 10) {
+                        Space space = writer.space(shape + count++);
+                        stored(space, () -> SHAPES.get(shape).accept(space));
+                    }
+                    long written = heapOf(writer);
+                    assertTrue(written <= BUDGET, "written: " + written);
 
-            Running reader = processes.start(builder -> builder.memory(BUDGET));
-            times(count, index -> reader.space(shape + index).names("", "", 1));
-            long loaded = heapOf(reader);
-            System.out.println(shape + ": " + written + " bytes after writing, " + loaded + " after loading");
-            assertTrue(loaded <= BUDGET && loaded > BUDGET / 2, "loaded: " + loaded);
-        }));
+                    Running reader = processes.start(builder -> builder.memory(BUDGET));
+                    times(count, index -> reader.space(shape + index).names("", "", 1));
+                    long loaded = heapOf(reader);
+                    System.out.println(shape + ": " + written + " bytes after writing, " + loaded + " after loading");
+                    assertTrue(loaded <= BUDGET && loaded > BUDGET / 2, "loaded: " + loaded);
+                }));
     }
 
     /* what is freed when the spaces are unloaded; the store stays */

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 /** What spaces do by themselves: snapshots, compaction and expiry. */
 final class UpkeepTest {
 
-    private final AtomicLong millis = new AtomicLong(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
+    private final AtomicLong millis =
+            new AtomicLong(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
     private final InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
     private final Processes processes = new Processes(new MemoryStore(clock, new SplittableRandom(1)));
 
@@ -64,13 +65,16 @@ final class UpkeepTest {
     void log_staysShort_evenIfEachProcessWritesOnce() {
         for (int start = 0; start < 200; start++) {
             Running once = processes.start();
-            stored(once.space("ann"), () -> once.space("ann").counter("x".repeat(100)).increment());
+            stored(
+                    once.space("ann"),
+                    () -> once.space("ann").counter("x".repeat(100)).increment());
             until(once.spaces().engine.snapshots::isIdle);
             once.spaces().close();
         }
 
         assertTrue(processes.store.read("ann", 0).entries().size() < 100);
-        assertEquals(200, processes.start().space("ann").counter("x".repeat(100)).value());
+        assertEquals(
+                200, processes.start().space("ann").counter("x".repeat(100)).value());
     }
 
     @Test
@@ -82,9 +86,12 @@ final class UpkeepTest {
                 ann.set("cart/" + index).add("milk");
             }
         });
-        Space late = processes.start(new Line(processes.store).deaf(), same -> same).space("ann");
+        Space late =
+                processes.start(new Line(processes.store).deaf(), same -> same).space("ann");
         assertEquals(200, late.names("cart/", "", 999).size());
-        stored(ann, () -> ann.names("cart/", "", 999).forEach(name -> ann.set(name).delete()));
+        stored(
+                ann,
+                () -> ann.names("cart/", "", 999).forEach(name -> ann.set(name).delete()));
 
         assertTrue(snapshot(one, "ann") < 300);
 
@@ -130,7 +137,8 @@ final class UpkeepTest {
                 each.refresh();
                 assertEquals(values(first), values(each));
             }
-            assertEquals(0, fresh.spaces().stats().behind() + one.spaces().stats().behind());
+            assertEquals(
+                    0, fresh.spaces().stats().behind() + one.spaces().stats().behind());
         }
     }
 
@@ -219,8 +227,8 @@ final class UpkeepTest {
 
     @Test
     void processWhoseClockIsBehind_seesAndOverwritesWhatIsStored() {
-        Running ahead = processes.start(builder -> builder.replicas(replica -> replica.time(
-                () -> clock.instant().plus(Duration.ofHours(3)))));
+        Running ahead = processes.start(builder ->
+                builder.replicas(replica -> replica.time(() -> clock.instant().plus(Duration.ofHours(3)))));
         Running behind = processes.start(this::timed);
         stored(ahead.space("ann"), () -> ahead.space("ann").register("name").assign("Anne"));
         Space ann = behind.space("ann");
@@ -230,6 +238,8 @@ final class UpkeepTest {
         snapshot(behind, "ann");
 
         assertEquals(Optional.of("Ann"), ann.register("name").value());
-        assertEquals(Optional.of("Ann"), processes.start(this::timed).space("ann").register("name").value());
+        assertEquals(
+                Optional.of("Ann"),
+                processes.start(this::timed).space("ann").register("name").value());
     }
 }

@@ -98,7 +98,7 @@ public final class HeapSize {
         } else if (leaf instanceof BigDecimal number) {
             return OPAQUE + contentOf(number.unscaledValue());
         } else if (leaf instanceof BitSet bits) {
-            return ARRAY_HEADER + bits.size() / Byte.SIZE;
+            return ARRAY_HEADER + (long) bits.size() / Byte.SIZE;
         }
         return 0;
     }
@@ -166,7 +166,12 @@ public final class HeapSize {
             return new Shape(Kind.ARRAY, width(type.getComponentType()), List.of());
         } else if (isOfJdk(type)) {
             boolean holdsOthers = isAnyOf(
-                    type, Map.class, Collection.class, AtomicReferenceArray.class, AtomicReference.class, Optional.class);
+                    type,
+                    Map.class,
+                    Collection.class,
+                    AtomicReferenceArray.class,
+                    AtomicReference.class,
+                    Optional.class);
             return new Shape(holdsOthers ? Kind.CONTAINER : Kind.LEAF, OPAQUE, List.of());
         }
         long size = HEADER;

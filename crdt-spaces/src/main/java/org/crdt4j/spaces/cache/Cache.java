@@ -317,8 +317,8 @@ public final class Cache<K, V extends Cached> {
             if (!mayLeave(value, drains)) {
                 return false;
             }
-            remove(slot);
             value.uncount();
+            remove(slot);
             value.close();
             return true;
         } finally {

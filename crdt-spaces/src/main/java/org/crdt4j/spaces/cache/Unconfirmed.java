@@ -200,21 +200,21 @@ public final class Unconfirmed {
     }
 
     private synchronized void remove(Batch batch) {
-            int count = 0;
-            Change own = null;
-            while (count < changes.size() && changes.get(count).number <= batch.number) {
-                Change change = changes.get(count++);
-                own = change.origin == null ? own : change;
-            }
-            if (own != null && own.origin != null) {
-                setStored(own.origin, own.last);
-            }
-            changes.subList(0, count).clear();
-            recount();
-            if (changes.isEmpty()) {
-                changes.trimToSize();
-                foldAt = FOLD_BYTES;
-            }
+        int count = 0;
+        Change own = null;
+        while (count < changes.size() && changes.get(count).number <= batch.number) {
+            Change change = changes.get(count++);
+            own = change.origin == null ? own : change;
+        }
+        if (own != null && own.origin != null) {
+            setStored(own.origin, own.last);
+        }
+        changes.subList(0, count).clear();
+        recount();
+        if (changes.isEmpty()) {
+            changes.trimToSize();
+            foldAt = FOLD_BYTES;
+        }
     }
 
     /** Returns a future that completes when the log has all changes so far. The caller must not hold the replica's lock. */

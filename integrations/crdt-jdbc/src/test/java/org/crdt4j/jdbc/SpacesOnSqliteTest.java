@@ -55,7 +55,8 @@ final class SpacesOnSqliteTest extends FaultScenarios {
             Store store = JdbcStore.file(directory.resolve("shop.db"));
             try (Spaces spaces = Spaces.builder("shop-1").store(store).open()) {
                 add(spaces.space("user/ann"), item);
-                assertEquals(item.equals("milk") ? Set.of("milk") : Set.of("milk", "tea"), cart(spaces.space("user/ann")));
+                assertEquals(
+                        item.equals("milk") ? Set.of("milk") : Set.of("milk", "tea"), cart(spaces.space("user/ann")));
                 assertEquals(1, store.identities().size());
             }
         }
@@ -82,7 +83,8 @@ final class SpacesOnSqliteTest extends FaultScenarios {
         assertEquals(Set.of("milk", "tea", "rice"), cart(next.space("ann")));
         stored(ann, () -> order(ann, "salt"));
         stored(next.space("ann"), () -> order(next.space("ann"), "oil"));
-        until(() -> ann.counter("n").value() == 5 && next.space("bob").counter("n").value() == 1);
+        until(() ->
+                ann.counter("n").value() == 5 && next.space("bob").counter("n").value() == 1);
         assertEquals(List.of(), one.losses());
     }
 
@@ -106,8 +108,8 @@ final class SpacesOnSqliteTest extends FaultScenarios {
     /** The store cannot tell any more that the identity was taken, so the time since the last renewal has to. */
     @Test
     void restoreAfterATakeover_doesNotLetTheFencedProcessWrite() throws SQLException {
-        Running paused = processes.start(
-                new Line(processes.store).deaf(), builder -> builder.lease(Duration.ofMillis(20)));
+        Running paused =
+                processes.start(new Line(processes.store).deaf(), builder -> builder.lease(Duration.ofMillis(20)));
         Space ann = paused.space("ann");
         addStored(ann, "milk");
         Line.Held commit = paused.line().holdBefore("append");
