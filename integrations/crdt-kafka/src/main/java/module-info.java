@@ -3,6 +3,7 @@
 module org.crdt4j.kafka {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
+    requires org.crdt4j.spaces;
     requires kafka.clients;
 
     exports org.crdt4j.kafka;

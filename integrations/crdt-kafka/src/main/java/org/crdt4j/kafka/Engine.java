@@ -18,6 +18,7 @@ import org.apache.kafka.common.KafkaException;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Cache;
 
 /** The clients and threads of an instance, which start and stop together. */
 final class Engine {
@@ -33,6 +34,7 @@ final class Engine {
     final Maintenance maintenance;
 
     private final KafkaObjectsBuilder builder;
+    private final ShardOpener opener;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final ExecutorService listeners;
@@ -68,7 +70,7 @@ final class Engine {
             undo.forEach(Runnable::run);
         }
         listeners = Executors.newSingleThreadExecutor(task -> thread(task, layout.name() + "-listeners"));
-        ShardOpener opener = new ShardOpener(
+        opener = new ShardOpener(
                 clients,
                 layout,
                 producer,
@@ -76,8 +78,8 @@ final class Engine {
                 ReplicaId.of(TopicLayout.hashOf(builder.instance)),
                 this::wakeMaintenance,
                 receipts);
-        var limits = new Shards.Limits(builder.idle, builder.openShards, builder.openBytes);
-        shards = new Shards(opener, layout, limits, this::followChanges, replaced);
+        var limits = new Cache.Limits(builder.idle, builder.openShards, builder.openBytes, layout.timeout());
+        shards = new Shards(opener, limits, this::followChanges, replaced);
         follower = new Follower(clients, layout, shards::all);
         stateWriter = new StateWriter(clients, layout, shards, admin);
         compactor = new Compactor(
@@ -145,12 +147,12 @@ final class Engine {
                 compactor.failures.get(),
                 follower.reloaded.get(),
                 follower.repaired.get(),
-                shards.displaced.get(),
+                opener.displaced.get(),
                 compactor.overdue());
     }
 
-    /** Stops everything. Unconfirmed changes are never confirmed afterwards. */
-    void stop() {
+    /** Stops everything, and returns whether all changes were confirmed. The others never will be. */
+    boolean stop() {
         boolean isInterrupted = Thread.interrupted(); // Kafka's clients would not close
         follower.close();
         compactor.close();
@@ -168,10 +170,15 @@ final class Engine {
         }
         clients.close();
         closeAdmin();
-        shards.all().forEach(shard -> shard.replica.close());
+        /* asked only now, since another thread may have been in the middle of a change */
+        boolean isConfirmed = shards.all().stream()
+                .allMatch(shard -> shard.isDisplaced() || shard.outbox().isConfirmed());
+        shards.all().forEach(shard -> shard.replica.close()); // also those in use, which ends the waits for tokens
+        shards.close();
         listeners.shutdown();
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
+        return isConfirmed;
     }
 }

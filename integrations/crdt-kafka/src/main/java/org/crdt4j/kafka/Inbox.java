@@ -15,6 +15,7 @@ import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the records of a partition to a replica, and tracks the offset up to which all are applied. Thread-safe. */
@@ -165,22 +166,16 @@ final class Inbox {
 
     /* Returns why the message was not applied, or null if it was. */
     private @Nullable String receive(byte[] message) {
-        if (stopped) {
-            return null;
-        }
+        String reason = stopped ? null : Replay.apply(this::receiveOrDisplace, message);
+        return stopped ? null : reason;
+    }
+
+    private Reaction receiveOrDisplace(byte[] message) {
         try {
-            Reaction reaction = replica.receive(message);
-            return switch (reaction.outcome()) {
-                case APPLIED -> null;
-                case WAITING -> "it builds on a change that has not come";
-                case REFUSED ->
-                    String.valueOf(reaction.refusals().get(0).reason().getMessage());
-            };
+            return replica.receive(message);
         } catch (DuplicateReplicaException twice) { // the epoch record of the other process was skipped
             displace();
-            return null;
-        } catch (RuntimeException refusal) { // also from a type of the application
-            return refusal.toString();
+            throw twice;
         }
     }
 

@@ -311,8 +311,9 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        shards.close();
+        shards.refuseUses();
         Exception cause = null;
+        boolean isConfirmed;
         try {
             all(valid()).get(layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException late) {
@@ -321,10 +322,9 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
             cause = interruption;
             Thread.currentThread().interrupt();
         } finally {
-            engine.stop();
+            isConfirmed = engine.stop();
         }
-        /* asked only now, since another thread may have been in the middle of a change */
-        if (!valid().stream().allMatch(shard -> shard.outbox().isConfirmed())) {
+        if (!isConfirmed) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "no broker has confirmed the last changes of this instance, so they may be lost",
@@ -339,7 +339,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     /** Stops without waiting, as if the process were killed; for tests. */
     void kill() {
         closed.set(true);
-        shards.close();
+        shards.refuseUses();
         engine.stop();
     }
 

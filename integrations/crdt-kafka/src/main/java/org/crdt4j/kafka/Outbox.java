@@ -17,6 +17,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Confirmations;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the local changes of an open shard to its partition, and tracks which are confirmed. Thread-safe. */
@@ -32,8 +33,6 @@ final class Outbox {
     private static final int MAX_UNACKNOWLEDGED = 8;
     private static final int MAX_HELD_BYTES = 8 << 20;
 
-    private record Waiting(long event, CompletableFuture<Void> future) {}
-
     private final int partition;
     private final String topic;
     private final Producer<byte[], byte[]> producer;
@@ -41,7 +40,7 @@ final class Outbox {
     private final ReplicaId identity;
     private final int epochId;
     private final Runnable wakeWriter;
-    private final Executor receipts;
+    private final Confirmations confirmations;
 
     /* Held during a send, so that changes reach the producer in order. Taken before this object's lock. */
     private final Object sendLock = new Object();
@@ -52,9 +51,7 @@ final class Outbox {
 
     /* the last event number of each record in flight, in order */
     private final Deque<Long> sent = new ArrayDeque<>();
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long taken;
-    private long confirmed;
     private long dropped;
     private boolean behind;
 
@@ -62,7 +59,7 @@ final class Outbox {
     private @Nullable List<LocalEvent> held;
     private long heldBytes;
     private @Nullable VersionVector truncatedSince;
-    private @Nullable RuntimeException stopReason;
+    private boolean stopped;
 
     Outbox(
             int partition,
@@ -72,7 +69,6 @@ final class Outbox {
             int epochId,
             Runnable wakeWriter,
             Executor receipts) {
-        this.receipts = receipts;
         this.partition = partition;
         this.topic = topic;
         this.producer = producer;
@@ -81,7 +77,7 @@ final class Outbox {
         this.epochId = epochId;
         this.wakeWriter = wakeWriter;
         taken = replica.version().get(identity);
-        confirmed = taken;
+        confirmations = new Confirmations(taken, receipts);
     }
 
     /** Sends a local change. Changes arrive in order. */
@@ -104,7 +100,7 @@ final class Outbox {
 
     /* Returns whether to send the change; otherwise a bundle covers it. */
     private synchronized boolean accept(LocalEvent event) {
-        if (stopReason != null || event.last() <= taken) {
+        if (stopped || event.last() <= taken) {
             return false;
         }
         boolean follows = event.first() <= taken + 1 && event.origin().equals(identity);
@@ -134,7 +130,7 @@ final class Outbox {
 
     private void send(byte[] key, long last, byte[] value) {
         synchronized (this) {
-            if (behind || stopReason != null) {
+            if (behind || stopped) {
                 return; // it would follow a gap
             }
             sent.add(last);
@@ -184,7 +180,7 @@ final class Outbox {
             dropped = droppedNow;
             fallBehind();
         }
-        return behind && stopReason == null;
+        return behind && !stopped;
     }
 
     /** Writes what has changed since the last confirmed change as one bundle. */
@@ -195,7 +191,7 @@ final class Outbox {
             held = new ArrayList<>();
             heldBytes = 0;
             lost = truncatedSince;
-            from = confirmed;
+            from = confirmations.confirmed();
         }
         VersionVector version = replica.version();
         long last = version.get(identity);
@@ -235,69 +231,37 @@ final class Outbox {
 
     /** Confirms a change that was read back and is not fenced. */
     void readBack(long event, boolean isBundle) {
-        List<Waiting> done = new ArrayList<>();
         synchronized (this) {
-            if (isBundle) {
-                while (!sent.isEmpty() && sent.peek() <= event) {
-                    sent.remove();
-                }
-                confirmed = Math.max(confirmed, event);
-            } else if (!sent.isEmpty() && sent.peek() == event) {
+            if (!isBundle && (sent.isEmpty() || sent.peek() != event)) {
+                return; // an earlier send failed, and a bundle will cover both
+            }
+            while (!sent.isEmpty() && sent.peek() <= event) {
                 sent.remove();
-                confirmed = event;
-            } // otherwise an earlier send failed, and a bundle will cover both
-            while (!waiting.isEmpty() && waiting.peek().event <= confirmed) {
-                done.add(waiting.remove());
             }
         }
-        done.forEach(each -> each.future.completeAsync(() -> null, receipts));
+        confirmations.confirm(event);
     }
 
     /** Returns a future that completes when all local changes so far are confirmed. */
     CompletableFuture<Void> confirmation() {
-        long last = replica.version().get(identity);
-        synchronized (this) {
-            if (last <= confirmed) {
-                return CompletableFuture.completedFuture(null);
-            }
-            if (stopReason != null) {
-                return CompletableFuture.failedFuture(stopReason);
-            }
-            Waiting added = new Waiting(last, new CompletableFuture<>());
-            waiting.add(added);
-            return added.future;
-        }
+        return confirmations.of(replica.version().get(identity));
     }
 
     /** Returns whether all local changes are confirmed. */
     boolean isConfirmed() {
-        long last = replica.version().get(identity);
-        synchronized (this) {
-            return last <= confirmed;
-        }
+        return replica.version().get(identity) <= confirmations.confirmed();
     }
 
     /** Returns the number of unconfirmed local events. */
     synchronized long unconfirmed() {
-        return Math.max(0, taken - confirmed);
+        return Math.max(0, taken - confirmations.confirmed());
     }
 
     /** Stops sending and fails all pending confirmations. */
     void end(RuntimeException reason) {
-        List<Waiting> lost;
         synchronized (this) {
-            if (stopReason != null) {
-                return;
-            }
-            stopReason = reason;
-            lost = List.copyOf(waiting);
-            waiting.clear();
+            stopped = true;
         }
-        /* in another thread, since completion runs application code */
-        lost.forEach(each -> each.future.completeAsync(
-                () -> {
-                    throw reason;
-                },
-                receipts));
+        confirmations.fail(reason);
     }
 }

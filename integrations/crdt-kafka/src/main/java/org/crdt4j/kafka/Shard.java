@@ -3,12 +3,16 @@ package org.crdt4j.kafka;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.cache.Cached;
 import org.jspecify.annotations.Nullable;
 
 /** An open shard: a replica that reads and writes one partition of the topic of changes. */
-final class Shard implements Inbox.Own {
+final class Shard extends Cached implements Inbox.Own {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
 
@@ -17,19 +21,53 @@ final class Shard implements Inbox.Own {
     final Inbox inbox;
     final Footprint footprint = new Footprint();
 
-    private final Runnable wakeWriter;
+    private final Consumer<Shard> onDisplaced;
+    private final Runnable onClosed;
     private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
 
-    /* Written under the shard's lock in Shards: the reference count, and the time of the application's last use. */
-    int users;
-    volatile long usedAt = System.nanoTime();
+    /* whether the follower was told of it */
+    volatile boolean isAnnounced;
 
-    Shard(int partition, Replica replica, Runnable wakeWriter) {
+    Shard(Cache<?, ?> cache, int partition, Replica replica, Consumer<Shard> onDisplaced, Runnable onClosed) {
+        super(cache);
         this.partition = partition;
         this.replica = replica;
-        this.wakeWriter = wakeWriter;
+        this.onDisplaced = onDisplaced;
+        this.onClosed = onClosed;
         this.inbox = new Inbox(partition, replica, footprint, this);
+    }
+
+    /** Tells the cache the bound of the size. Not done for each change, since the bound overstates what replaces each other. */
+    void count() {
+        resize(footprint.bytes());
+    }
+
+    /** Like {@link #count}, after the bound was corrected. Takes the lock of the replica. */
+    void measure() {
+        resize(footprint.measure(replica));
+    }
+
+    @Override
+    protected boolean isStale() {
+        return displaced;
+    }
+
+    @Override
+    protected boolean isConfirmed() {
+        return !outbox().isBehind() && outbox().isConfirmed();
+    }
+
+    @Override
+    protected Future<?> confirmation() {
+        return outbox().confirmation();
+    }
+
+    @Override
+    protected void close() {
+        end(Shards.closed());
+        replica.close();
+        onClosed.run();
     }
 
     /** Starts writing local changes to the log. */
@@ -67,6 +105,7 @@ final class Shard implements Inbox.Own {
 
     @Override
     public void displaced() {
+        onDisplaced.accept(this); // first, so that its successor gets another identity
         displaced = true;
         KafkaObjectsException reason = new KafkaObjectsException(
                 Reason.DISPLACED,
@@ -75,7 +114,6 @@ final class Shard implements Inbox.Own {
                         + " here and not confirmed by then is lost: give each process a name of its own");
         LOGGER.log(Level.WARNING, reason.getMessage());
         end(reason);
-        wakeWriter.run();
     }
 
     /** Returns whether another process has taken over the identity, so that all further local changes are fenced. */

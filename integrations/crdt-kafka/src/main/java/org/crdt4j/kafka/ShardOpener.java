@@ -4,7 +4,7 @@ package org.crdt4j.kafka;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
@@ -14,6 +14,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Cache;
 
 /** Opens shards: loads the stored data and begins an epoch under the identity of this instance. Thread-safe. */
 final class ShardOpener {
@@ -27,6 +28,7 @@ final class ShardOpener {
     private volatile ReplicaId instance;
     private final Runnable wakeWriter;
     private final Executor receipts;
+    final AtomicLong displaced = new AtomicLong();
 
     ShardOpener(
             Clients clients,
@@ -50,32 +52,34 @@ final class ShardOpener {
         return instance;
     }
 
-    /** Gives up an identity that another process has taken over, and switches to a random one. */
-    synchronized void leave(ReplicaId identity) {
-        if (identity.equals(instance)) {
-            instance = ReplicaId.random();
+    /* Gives up an identity that another process has taken over, and switches to a random one. */
+    private void leave(Shard gone) {
+        ReplicaId identity = gone.replica.id();
+        synchronized (this) {
+            if (identity.equals(instance)) {
+                instance = ReplicaId.random();
+            }
         }
+        displaced.incrementAndGet();
+        wakeWriter.run();
+    }
+
+    /** Returns an empty shard, to be opened. */
+    Shard create(Cache<?, ?> cache, int partition, Runnable onClosed) {
+        return new Shard(cache, partition, replicas.apply(partition), this::leave, onClosed);
     }
 
     /** Opens a shard. The callback runs before each poll, and can delay or abort the loading. */
-    Shard open(int partition, Consumer<Shard> beforePoll) {
-        Replica replica = replicas.apply(partition);
-        boolean opened = false;
+    void open(Shard shard, Runnable beforePoll) {
+        int partition = shard.partition;
         try {
-            Shard shard = new Shard(partition, replica, wakeWriter);
-            open(shard, () -> beforePoll.accept(shard));
-            opened = true;
-            return shard;
+            load(shard, beforePoll);
         } catch (KafkaException failure) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "partition " + partition + " of " + layout.changes() + " cannot be opened now. Check that the"
                             + " brokers run and that this process may use the topics (" + failure.getMessage() + ")",
                     failure);
-        } finally {
-            if (!opened) {
-                replica.close();
-            }
         }
     }
 
@@ -93,7 +97,7 @@ final class ShardOpener {
         }
     }
 
-    private void open(Shard shard, Runnable beforePoll) {
+    private void load(Shard shard, Runnable beforePoll) {
         Replica replica = shard.replica;
         Inbox inbox = shard.inbox;
         Epoch epoch = beginEpoch(shard.partition, instance);

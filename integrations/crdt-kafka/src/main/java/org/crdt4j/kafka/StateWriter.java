@@ -71,7 +71,7 @@ final class StateWriter {
                 writer.close(Duration.ofMillis(Clients.ATTEMPT_MILLIS));
             }
         } finally {
-            shards.releaseWithoutUse(shard);
+            shards.releaseUnused(shard);
         }
     }
 

@@ -91,9 +91,10 @@ final class OpenBytesTest {
         try (KafkaObjects a = builder().openBytes(1).open()) {
             a.<String>register(objects.get(0)).onChange(change -> {});
             a.<String>register(objects.get(0)).assign(VALUE);
-            a.engine().shards.timeoutNanos = 0;
+            Thread.currentThread().interrupt(); // ends the wait for room
             KafkaObjectsException refusal = assertThrows(
                     KafkaObjectsException.class, () -> a.counter(objects.get(1)).increment());
+            assertTrue(Thread.interrupted());
             assertEquals(Reason.TOO_MANY_SHARDS, refusal.reason());
             assertTrue(refusal.getMessage().contains("openBytes"), refusal.getMessage());
             assertEquals(1, a.stats().openShards());
