@@ -189,6 +189,7 @@ final class Engine {
         boolean isStored = false;
         try {
             await(allConfirmed()); // while spaces can still be replaced, as after a failover
+            monitor.ignoreFailures(); // background work is refused from now on
             cache.refuseUses();
             cache.values().forEach(Resident::expire);
             await(allConfirmed());

@@ -27,6 +27,7 @@ final class Monitor {
 
     /* why the last commit or renewal failed */
     private volatile @Nullable Throwable writeFailure;
+    private volatile boolean isClosing;
     private volatile boolean isClosed;
 
     Monitor(Consumer<? super LostChangesException> onLost, Executor callbacks) {
@@ -56,7 +57,7 @@ final class Monitor {
 
     /** Logs ever more rarely. */
     void failed(String problem, Throwable failure) {
-        if (!isClosed) {
+        if (!isClosing) {
             failures.incrementAndGet();
             long count = failuresInARow.incrementAndGet();
             if (Long.bitCount(count) == 1) {
@@ -95,7 +96,12 @@ final class Monitor {
         }
     }
 
+    void ignoreFailures() {
+        isClosing = true;
+    }
+
     void close() {
+        isClosing = true;
         isClosed = true;
     }
 }

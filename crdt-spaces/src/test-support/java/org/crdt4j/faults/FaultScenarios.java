@@ -242,7 +242,7 @@ public abstract class FaultScenarios {
         Line.Held commit = one.line().holdBefore("append");
         CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
         commit.awaitArrival();
-        Line.Held snapshot = one.line().holdBefore("snapshot");
+        Line.Held snapshot = one.line().holdAfter("read");
         read.resume();
         snapshot.awaitArrival();
         Running other = deaf();

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ public final class Line {
     private final Map<String, Held> before = new ConcurrentHashMap<>();
     private final Map<String, Held> after = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
+    private final Set<Held> all = ConcurrentHashMap.newKeySet();
     private final Store real;
     private volatile Store.Lease lease;
     private volatile boolean isCut;
@@ -116,6 +118,7 @@ public final class Line {
     /** Holds the next call of a method before the store gets it. */
     public Held holdBefore(String method) {
         Held held = new Held();
+        all.add(held);
         before.put(method, held);
         return held;
     }
@@ -123,6 +126,7 @@ public final class Line {
     /** Holds the answer to the next call of a method. */
     public Held holdAfter(String method) {
         Held held = new Held();
+        all.add(held);
         after.put(method, held);
         return held;
     }
@@ -135,8 +139,10 @@ public final class Line {
         isCut = true;
     }
 
+    /** Ends an outage, and lets all held calls go on. */
     public void mend() {
         isCut = false;
+        all.forEach(Held::resume);
     }
 
     /** Passes no notifications on; to be called before the spaces are opened. */
