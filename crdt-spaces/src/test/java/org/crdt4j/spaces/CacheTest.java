@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.LONG;
+import static org.crdt4j.faults.Processes.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.cache.Cached;
+import org.junit.jupiter.api.Test;
+
+/** The cache on its own, with what only a log like Kafka's needs of it. */
+final class CacheTest {
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final Map<String, BiConsumer<Value, Runnable>> loads = new ConcurrentHashMap<>();
+    private final Cache<String, Value> cache = new Cache<>(new Cache.Limits(LONG, 3, 100, LONG), new Values());
+
+    private final class Value extends Cached {
+        final String key;
+        volatile boolean stale;
+        volatile boolean isBusy;
+
+        Value(String key) {
+            super(cache);
+            this.key = key;
+        }
+
+        @Override
+        protected boolean isStale() {
+            return stale;
+        }
+
+        @Override
+        protected boolean isConfirmed() {
+            return !isBusy;
+        }
+
+        @Override
+        protected CompletableFuture<?> confirmation() {
+            events.add("drain " + key);
+            isBusy = false;
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        protected void close() {
+            events.add("close " + key);
+        }
+    }
+
+    private final class Values implements Cache.Source<String, Value> {
+        @Override
+        public Value create(String key) {
+            return new Value(key);
+        }
+
+        @Override
+        public void load(Value value, Value before, Runnable admit) {
+            value.resize(30);
+            admit.run();
+            loads.getOrDefault(value.key, (same, again) -> {}).accept(value, admit);
+        }
+
+        @Override
+        public void replaced(Value before, Value after) {
+            events.add("replace " + after.key);
+        }
+
+        @Override
+        public RuntimeException full() {
+            return new IllegalStateException("full");
+        }
+
+        @Override
+        public RuntimeException closed() {
+            return new IllegalStateException("closed");
+        }
+    }
+
+    private void use(String keys) {
+        keys.chars().forEach(key -> cache.release(cache.acquire(Character.toString(key))));
+    }
+
+    @Test
+    void valueThatWasUsedAgain_isSpared() {
+        use("abcad");
+
+        assertEquals(List.of("close b"), events);
+    }
+
+    @Test
+    void busyValue_isDrained_onlyIfNoOtherCanGo() {
+        use("abc");
+        cache.peek("a").isBusy = true;
+        cache.peek("c").isBusy = true;
+        use("d");
+        assertEquals(List.of("close b"), events);
+        cache.peek("d").isBusy = true;
+
+        use("e");
+
+        assertEquals(List.of("close b", "drain c", "close c"), events);
+    }
+
+    @Test
+    void valueThatGrowsWhileItIsLoaded_displacesOthersAsItDoes_andMayExceedTheBudgetAlone() {
+        use("ab");
+        loads.put("c", (value, admit) -> {
+            for (int bytes : new int[] {60, 500}) {
+                value.resize(bytes);
+                admit.run();
+                events.add("c has " + bytes);
+            }
+        });
+
+        use("c");
+        cache.trim();
+
+        assertEquals(List.of("close a", "c has 60", "close b", "c has 500"), events);
+        assertEquals(500, cache.bytes());
+    }
+
+    @Test
+    void loadsThatDoNotFitTogether_takeTurns() {
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        loads.put("a", (value, admit) -> {
+            value.resize(90);
+            done(mayEnd);
+            admit.run();
+        });
+        CompletableFuture<Void> first = CompletableFuture.runAsync(() -> use("a"), task -> new Thread(task).start());
+        until(() -> cache.bytes() == 90);
+        CompletableFuture<Void> second = CompletableFuture.runAsync(() -> use("b"), task -> new Thread(task).start());
+        until(() -> cache.bytes() == 120);
+        assertFalse(second.isDone());
+
+        mayEnd.complete(null);
+        done(CompletableFuture.allOf(first, second));
+
+        assertEquals(List.of("close a"), events);
+    }
+
+    @Test
+    void staleValue_isClosedWhenItsLastUserLeaves_andSurvivesAFailedLoad() {
+        Value before = cache.acquire("a");
+        before.stale = true;
+        loads.put("a", (value, admit) -> {
+            loads.clear();
+            throw new IllegalStateException("unreachable");
+        });
+        assertThrows(IllegalStateException.class, () -> use("a"));
+        events.clear();
+
+        use("a");
+        assertEquals(List.of("replace a"), events);
+        cache.release(before);
+
+        assertEquals(List.of("replace a", "close a"), events);
+        assertEquals(30, cache.bytes());
+        assertNull(cache.acquireIfLoaded("b"));
+    }
+}
