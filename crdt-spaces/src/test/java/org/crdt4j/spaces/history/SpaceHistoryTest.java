@@ -73,8 +73,8 @@ final class SpaceHistoryTest {
     }
 
     private void writeUntilASnapshot(Space target) {
-        long before = snapshotPosition();
-        while (snapshotPosition() == before) {
+        long before = store.read(NAME, 0).head().position(); // one that is under way does not count
+        while (snapshotPosition() <= before) {
             write(target, 1, 1_000);
         }
     }
@@ -108,7 +108,7 @@ final class SpaceHistoryTest {
     }
 
     private List<Store.Mark> marks() {
-        return store.marks(NAME, "", "", 10_000);
+        return store.marks(NAME, "history/", "", 10_000);
     }
 
     @Test
