@@ -174,7 +174,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
-        succession = new Succession(retirement);
+        succession = new Succession(retirement, automation);
         listenerCalls = new ListenerCalls(replicaLock.calls);
 
         restore(builder.storage);

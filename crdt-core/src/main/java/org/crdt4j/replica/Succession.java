@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.identity.Handover;
 import org.crdt4j.replica.identity.RetirementCoordinator;
 
@@ -24,8 +25,10 @@ public final class Succession {
 
     private final RetirementCoordinator retirement;
     private final Handover handover;
+    private final Automation automation;
 
-    Succession(RetirementCoordinator retirement) {
+    Succession(RetirementCoordinator retirement, Automation automation) {
+        this.automation = automation;
         this.retirement = retirement;
         this.handover = retirement.handover();
     }
@@ -37,14 +40,15 @@ public final class Succession {
     }
 
     /**
-     * Takes the identities of a replica without storage out of the versions, because it has been absent for long. Unlike after {@link
+     * Takes the identities of a replica without storage out of the versions, and stops compaction from waiting for it. Unlike after {@link
      * Replica#retire}, it keeps its identity and its rights if it returns.
      *
      * @param member the identity with which that replica has started
      */
     @InternalApi
     public void retireAbsent(ReplicaId member) {
-        retirement.retireAbsent(Objects.requireNonNull(member, "member"));
+        Objects.requireNonNull(member, "member");
+        retirement.retireAbsent(member, ended -> automation.compactor().absent(ended));
     }
 
     /**

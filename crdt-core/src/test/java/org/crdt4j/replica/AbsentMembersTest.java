@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.error.StaleReplicaException;
@@ -73,6 +76,32 @@ class AbsentMembersTest {
         assertEquals(Set.of(kept.id(), pod.id()), Set.copyOf(eu.version().origins()));
         assertEquals(1, eu.state().received().retirements().size());
         kept.checkInvariants();
+    }
+
+    @Test
+    void absentMembers_noLongerHoldUpCompaction_evenIfTheyHaveOnlyRead() {
+        AtomicLong millis = new AtomicLong(1_700_000_000_000L);
+        Replica[] all = new Replica[3];
+        Arrays.setAll(all, id -> Replica.builder("r" + id)
+                .id(ReplicaId.of(id))
+                .time(() -> Instant.ofEpochMilli(millis.get()))
+                .open());
+        all[1].counter("visits").increment();
+        for (int round = 0; round < 3; round++) {
+            Arrays.stream(all).forEach(Replica::compact);
+            Talk.among(all);
+            millis.addAndGet(60_000);
+        }
+        all[0].counter("visits").increment();
+        millis.addAndGet(3_600_000);
+        all[0].compact();
+        assertEquals(Set.of(all[1].id(), all[2].id()), all[0].compaction().waitsFor().keySet());
+
+        all[0].succession().retireAbsent(all[1].id());
+        all[0].succession().retireAbsent(all[2].id());
+        millis.addAndGet(60_000);
+        all[0].compact();
+        assertEquals(Set.of(), all[0].compaction().waitsFor().keySet());
     }
 
     @Test

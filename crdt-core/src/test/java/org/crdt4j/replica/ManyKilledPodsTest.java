@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.set.Elements;
+import org.crdt4j.set.GrowOnlySet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,36 +25,67 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ManyKilledPodsTest {
 
-    private static final int FAN = 41;
-    private static final int PODS = FAN * FAN * FAN;
+    private static final int KEEPERS = 8;
+    private static final int GROUPS = 64;
+    private static final int GROUP = 129;
+    private static final int PODS = KEEPERS * GROUPS * GROUP;
 
     /* an identity and its place among the shared ones, which the replicas of one process have in common */
     private static final int SHARED = 40;
 
-    private final Random random = new Random(1);
+    private static final ReplicaId ROOT = ReplicaId.of(1);
 
-    /* One after the other would take quadratic time, so keepers collect them in a tree. All but the root are retired. */
-    private Replica keeperOf(int levels) {
-        Replica keeper = Replica.builder("pod").id(ReplicaId.random(random)).open();
-        if (levels == 0) {
-            keeper.counter("sold").increment();
-            keeper.set("online").add("pod");
-            keeper.map("leaders").put("shop", 1);
-            return keeper;
+    private final Random random = new Random(1);
+    private final List<Retirements.Retirement> retirements = new ArrayList<>();
+
+    private static void write(Replica pod) {
+        pod.set("online").add("pod");
+        pod.map("leaders").put("shop", 1);
+    }
+
+    /* Pods one after the other would take quadratic time, so one replica plays a group of them, and keepers collect the groups. */
+    private Replica group() {
+        Replica pod = Replica.builder("pod").id(ReplicaId.random(random)).open();
+        for (int life = 0; life < GROUP; life++) {
+            ReplicaId killed = pod.id();
+            pod.counter("sold").increment();
+            write(pod);
+            pod.state().become(ReplicaId.random(random), 0);
+            retirements.add(new Retirements.Retirement(killed, 3, ROOT, 1, true));
         }
-        for (int child = 0; child < FAN; child++) {
-            Replica killed = keeperOf(levels - 1);
-            killed.deltasSince(keeper.version()).forEach(keeper::receive);
-            keeper.succession().retireAbsent(killed.id());
+        return pod;
+    }
+
+    private static Replica collect(Replica keeper, int count, Supplier<Replica> parts) {
+        for (int part = 0; part < count; part++) {
+            parts.get().deltasSince(keeper.version()).forEach(keeper::receive);
         }
-        keeper.set("online").add("pod");
-        keeper.map("leaders").put("shop", 2);
         return keeper;
     }
 
+    /* one event retires all of them */
+    private Replica keeper() {
+        Replica keeper = collect(
+                Replica.builder("keeper").open(),
+                KEEPERS,
+                () -> collect(Replica.builder("part").open(), GROUPS, this::group));
+        Elements<String> texts = Elements.copyOf(
+                retirements.stream().map(Retirements.Retirement::toText).toList());
+        byte[] content = Codec.standard().plain().encode(Elements.format(), texts);
+        Message.Row row = Message.Row.ofDelta(Retirements.OBJECT, GrowOnlySet.type(), content);
+        keeper.receive(Talk.encode(new Message.Push(ROOT, 1, 1, 0, row)));
+        write(keeper);
+        return keeper;
+    }
+
+    /* the serial collector leaves some garbage in three of four runs */
     private static long heap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        long least = Long.MAX_VALUE;
+        for (int run = 0; run < 4; run++) {
+            System.gc();
+            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
     }
 
     /* returns the only reference to a replica that has both received and given a whole answer */
@@ -62,8 +101,8 @@ class ManyKilledPodsTest {
 
     @Test
     void clusterGoesOn_andEachPodCostsAtMost300Bytes(@TempDir Path directory) {
-        Replica keeper = keeperOf(3);
-        assertEquals(1, keeper.version().size());
+        Replica keeper = keeper();
+        assertEquals(2, keeper.version().size());
         assertTrue(keeper.digest().length < 100);
 
         AtomicReference<Replica> relay = relay(keeper);
@@ -82,6 +121,6 @@ class ManyKilledPodsTest {
         }
         Replica reopened = Replica.builder("stored").storage(storage).open();
         assertEquals(PODS, reopened.counter("sold").value());
-        assertEquals(1, reopened.version().size());
+        assertEquals(2, reopened.version().size());
     }
 }

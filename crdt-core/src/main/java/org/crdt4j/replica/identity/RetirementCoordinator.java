@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -185,13 +186,18 @@ public final class RetirementCoordinator implements Upkeep {
         }
     }
 
-    /** Provisionally retires the identities of a member without storage that has been absent for long. Thread-safe. */
-    public void retireAbsent(ReplicaId member) {
+    /**
+     * Provisionally retires the identities of a member without storage that has been absent for long. Thread-safe.
+     *
+     * @param ended gets each of them under the lock, also those without events
+     */
+    public void retireAbsent(ReplicaId member, Consumer<ReplicaId> ended) {
         replicaLock.changing(() -> {
             for (ReplicaId origin : handover.abandon(member)) {
                 if (isInVersion(origin)) {
                     write(origin, true);
                 }
+                ended.accept(origin);
             }
             return member;
         });

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +58,23 @@ public final class Retirements {
                 return null;
             }
             try {
-                VersionVector what = VersionVector.parse(parts[0]);
-                VersionVector witness = VersionVector.parse(parts[1]);
-                ReplicaId gone = shared.apply(InternalSet.onlyOrigin(what));
-                ReplicaId by = shared.apply(InternalSet.onlyOrigin(witness));
-                var parsed = new Retirement(gone, what.get(gone), by, witness.get(by), parts[0].contains(LEADING_ZERO));
+                Dot what = dot(parts[0], shared);
+                Dot witness = dot(parts[1], shared);
+                var parsed = new Retirement(
+                        what.replica(), what.counter(), witness.replica(), witness.counter(), parts[0].contains(LEADING_ZERO));
                 return parsed.last <= SyncRules.MAX_EVENTS && parsed.toText().equals(text) ? parsed : null;
-            } catch (CorruptDataException malformed) {
+            } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
                 return null;
             }
+        }
+
+        /* Each new retirement brings the texts of all, for which the parser of versions is too slow. */
+        private static Dot dot(String text, UnaryOperator<ReplicaId> shared) {
+            int equals = text.indexOf('=');
+            int point = text.lastIndexOf('.', equals);
+            long id = Long.parseUnsignedLong(text, 0, point < 0 ? equals : point, 16);
+            int incarnation = point < 0 ? 0 : Integer.parseInt(text, point + 1, equals, 10);
+            return new Dot(shared.apply(new ReplicaId(id, incarnation)), Long.parseLong(text, equals + 1, text.length(), 10));
         }
     }
 
@@ -76,6 +85,9 @@ public final class Retirements {
 
     /* the rows of the table by author, in the order of its events */
     private List<Retirement> byAuthor = List.of();
+
+    /* A short version that covers all retirements, as that of nearly every peer does. Null until it is needed; empty if there is none. */
+    private @Nullable VersionVector coveringAll;
 
     /** Returns the object that holds the retirements of a replica, for a change. A new one becomes part of the replica with its first event. */
     public static ObjectEntry<RetirementTable.Live, RetirementTable, Void> in(ObjectStore objects) {
@@ -89,6 +101,7 @@ public final class Retirements {
         table = held == before ? held : held.join(before);
         if (table != before) {
             byAuthor = table.rows().stream().sorted(BY_AUTHOR).toList();
+            coveringAll = null;
         }
     }
 
@@ -170,9 +183,43 @@ public final class Retirements {
         return byAuthor.isEmpty() ? version : complete(version, null);
     }
 
+    private VersionVector complete(VersionVector version, @Nullable VersionVector reader) {
+        if (coveringAll == null) {
+            coveringAll = findCoveringAll();
+        }
+        boolean coversAll = !coveringAll.isEmpty() && version.covers(coveringAll);
+        return coversAll && (reader == null || areCovered(reader))
+                ? version.join(allRetiredEvents())
+                : follow(version, reader);
+    }
+
+    /* the retirements that are not themselves retired events */
+    private VersionVector findCoveringAll() {
+        Map<ReplicaId, Long> latest = new HashMap<>();
+        byAuthor.stream().filter(each -> each.event > last(each.by)).forEach(each -> latest.put(each.by, each.event));
+        VersionVector found = VersionVector.copyOf(latest);
+        return areCovered(follow(found, null)) ? found : VersionVector.empty();
+    }
+
+    /* not kept, since it would take memory for each retired replica */
+    private VersionVector allRetiredEvents() {
+        List<Retirement> rows = table.rows();
+        CausalContext.Builder events = new CausalContext.Builder(rows.size());
+        long last = 0;
+        for (int at = 0; at < rows.size(); at++) {
+            Retirement row = rows.get(at);
+            last = Math.max(last, row.last);
+            if (at + 1 == rows.size() || !rows.get(at + 1).gone.equals(row.gone)) {
+                events.add(row.gone, 1, last);
+                last = 0;
+            }
+        }
+        return events.build().vector();
+    }
+
     /* Computes the least fixpoint: one retirement may be covered only through another. Two that cover each other, which no correct
      * replica creates, add nothing. Retirements that the reader does not know are ignored. */
-    private VersionVector complete(VersionVector version, @Nullable VersionVector reader) {
+    private VersionVector follow(VersionVector version, @Nullable VersionVector reader) {
         Map<ReplicaId, Long> more = new HashMap<>();
         Deque<ReplicaId> authors = new ArrayDeque<>();
         version.forEach((origin, event) -> authors.add(origin));

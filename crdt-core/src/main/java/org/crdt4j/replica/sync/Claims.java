@@ -16,6 +16,8 @@ import org.crdt4j.replica.store.SyncRules;
 /** Reads what a peer claims to have seen, and refuses claims that cannot be true. Guarded by the replica's lock. */
 final class Claims {
 
+    private static final int MANY_RETIRED = 64;
+
     private final ReplicaSettings settings;
     private final LocalIdentity identity;
     private final Received received;
@@ -28,7 +30,11 @@ final class Claims {
 
     /** Returns the complete version that a message means. */
     VersionVector seenBy(VersionVector version) {
-        return settings.rules().seenBy(VersionMark.without(version), received.retirements());
+        VersionVector plain = VersionMark.without(version);
+        if (received.retirements().size() > MANY_RETIRED && plain.equals(received.shortVersion())) {
+            return received.version(); // so that a cluster at rest spends no time on those that are gone
+        }
+        return settings.rules().seenBy(plain, received.retirements());
     }
 
     /** Checks each entry of a version. */

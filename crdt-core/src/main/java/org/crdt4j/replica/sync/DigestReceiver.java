@@ -61,7 +61,7 @@ final class DigestReceiver {
     }
 
     private Reaction compared(Reaction reaction, VersionVector theirs) {
-        state.counters().peerVersion(theirs.equals(state.version()) ? state.version() : theirs); // one copy is enough
+        state.counters().peerVersion(theirs);
         return Reactions.comparing(reaction, state.version(), theirs);
     }
 
