@@ -82,10 +82,12 @@ class AbsentMembersTest {
     void absentMembers_noLongerHoldUpCompaction_evenIfTheyHaveOnlyRead() {
         AtomicLong millis = new AtomicLong(1_700_000_000_000L);
         Replica[] all = new Replica[3];
-        Arrays.setAll(all, id -> Replica.builder("r" + id)
-                .id(ReplicaId.of(id))
-                .time(() -> Instant.ofEpochMilli(millis.get()))
-                .open());
+        Arrays.setAll(
+                all,
+                id -> Replica.builder("r" + id)
+                        .id(ReplicaId.of(id))
+                        .time(() -> Instant.ofEpochMilli(millis.get()))
+                        .open());
         all[1].counter("visits").increment();
         for (int round = 0; round < 3; round++) {
             Arrays.stream(all).forEach(Replica::compact);
@@ -95,7 +97,8 @@ class AbsentMembersTest {
         all[0].counter("visits").increment();
         millis.addAndGet(3_600_000);
         all[0].compact();
-        assertEquals(Set.of(all[1].id(), all[2].id()), all[0].compaction().waitsFor().keySet());
+        assertEquals(
+                Set.of(all[1].id(), all[2].id()), all[0].compaction().waitsFor().keySet());
 
         all[0].succession().retireAbsent(all[1].id());
         all[0].succession().retireAbsent(all[2].id());

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
-import org.crdt4j.codec.Codec;
-import org.crdt4j.replica.message.Message;
-import org.crdt4j.replica.store.Retirements;
-import org.crdt4j.set.Elements;
-import org.crdt4j.set.GrowOnlySet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.replica.message.Message;
+import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.set.Elements;
+import org.crdt4j.set.GrowOnlySet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +83,9 @@ class ManyKilledPodsTest {
         long least = Long.MAX_VALUE;
         for (int run = 0; run < 4; run++) {
             System.gc();
-            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
         return least;
     }

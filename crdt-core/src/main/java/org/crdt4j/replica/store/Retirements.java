@@ -61,7 +61,11 @@ public final class Retirements {
                 Dot what = dot(parts[0], shared);
                 Dot witness = dot(parts[1], shared);
                 var parsed = new Retirement(
-                        what.replica(), what.counter(), witness.replica(), witness.counter(), parts[0].contains(LEADING_ZERO));
+                        what.replica(),
+                        what.counter(),
+                        witness.replica(),
+                        witness.counter(),
+                        parts[0].contains(LEADING_ZERO));
                 return parsed.last <= SyncRules.MAX_EVENTS && parsed.toText().equals(text) ? parsed : null;
             } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
                 return null;
@@ -74,7 +78,8 @@ public final class Retirements {
             int point = text.lastIndexOf('.', equals);
             long id = Long.parseUnsignedLong(text, 0, point < 0 ? equals : point, 16);
             int incarnation = point < 0 ? 0 : Integer.parseInt(text, point + 1, equals, 10);
-            return new Dot(shared.apply(new ReplicaId(id, incarnation)), Long.parseLong(text, equals + 1, text.length(), 10));
+            return new Dot(
+                    shared.apply(new ReplicaId(id, incarnation)), Long.parseLong(text, equals + 1, text.length(), 10));
         }
     }
 

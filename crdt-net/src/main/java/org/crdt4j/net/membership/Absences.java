@@ -2,6 +2,7 @@
 package org.crdt4j.net.membership;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,12 +79,14 @@ public final class Absences {
         reviewAt = now + probe;
         lastPresent.replaceAll((member, before) -> isPresent.test(member) ? now : before);
         List<ReplicaId> due = new ArrayList<>();
-        lastPresent.forEach((member, last) -> {
-            long late = now - last - patience;
-            if (late >= 0 && late / probe >= (long) PROBES_BETWEEN_NODES * rank.getAsInt()) {
-                due.add(member);
-            }
-        });
+        if (now - Collections.min(lastPresent.values()) >= patience) {
+            long probesLate = (long) PROBES_BETWEEN_NODES * rank.getAsInt();
+            lastPresent.forEach((member, last) -> {
+                if (Math.floorDiv(now - last - patience, probe) >= probesLate) {
+                    due.add(member);
+                }
+            });
+        }
         due.forEach(lastPresent::remove);
         return due;
     }

@@ -290,9 +290,9 @@ public final class Membership {
         sessions.peers().forEach(peer -> send(peer, news(List.of(farewell))));
     }
 
-    /** Removes a member that is dead or has left, before its time. */
-    public void forget(ReplicaId member) {
-        beliefs.forget(member);
+    /** Removes a member that is dead, has left or is {@linkplain #isMissed missed}, before its time. */
+    public void forget(ReplicaId member, long now) {
+        beliefs.forget(member, now);
     }
 
     // --- time

@@ -301,13 +301,19 @@ final class MembershipView {
         }
     }
 
-    /** Removes a member now, unless it is present. */
-    void forget(ReplicaId member) {
+    /** Removes a member now. One that is not dead yet is declared so, without telling the peers. */
+    void forget(ReplicaId member, long time) {
+        now = time;
         Rumour belief = table.get(member);
-        if (belief != null && !belief.state().isPresent()) {
-            table.remove(member);
-            forgotten(member);
+        if (belief == null) {
+            return;
         }
+        if (belief.state().isPresent()) {
+            deaths++;
+            believe(belief, belief.as(MemberState.DEAD), false);
+        }
+        table.remove(member);
+        forgotten(member);
     }
 
     private void forgotten(ReplicaId member) {

@@ -423,16 +423,21 @@ final class Members {
 
     /** Removes members that are retired. */
     void forget(List<ReplicaId> retired, long now) {
-        retired.forEach(membership::forget);
+        retired.forEach(member -> membership.forget(member, now));
         settle(now);
     }
 
     // --- state
 
     /** Whether a member has a link, or is alive or suspect. */
-    boolean isPresent(ReplicaId member) {
+    private boolean isPresent(ReplicaId member) {
         Rumour belief = membership.belief(member);
         return roster.link(member) != null || (belief != null && belief.state().isPresent());
+    }
+
+    /** Whether a member is present and not missed. Members are declared dead one at a time, which may be slower than they are killed. */
+    boolean isHeardOf(ReplicaId member) {
+        return isPresent(member) && !membership.isMissed(member);
     }
 
     /** Whether there is no sign that a member has failed. */
@@ -451,7 +456,7 @@ final class Members {
     /** Returns how many present members have a smaller identity than this node. */
     int rank() {
         return (int) membership.others().stream()
-                .filter(other -> other.state().isPresent() && other.replica().compareTo(self) < 0)
+                .filter(other -> other.replica().compareTo(self) < 0 && isHeardOf(other.replica()))
                 .count();
     }
 

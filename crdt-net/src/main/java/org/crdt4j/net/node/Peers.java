@@ -404,7 +404,7 @@ final class Peers {
     }
 
     private void retireAbsent(long now) {
-        List<ReplicaId> due = absences.due(members::isPresent, members::rank, now);
+        List<ReplicaId> due = absences.due(members::isHeardOf, members::rank, now);
         if (!due.isEmpty()) {
             members.forget(due, now);
             outputs.add(new Action.Retire(due));

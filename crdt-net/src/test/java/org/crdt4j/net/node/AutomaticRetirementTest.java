@@ -106,6 +106,21 @@ final class AutomaticRetirementTest {
     }
 
     @Test
+    void manyPodsKilledInARow_areAllRetired() throws InterruptedException {
+        /* so soon after its death, a late rumour can bring a member back to the list, until it is forgotten */
+        NodeTimers timers = LiveNodes.PATIENT.withProbe(Duration.ofMillis(25), Duration.ofSeconds(1));
+        GossipNode survivor = start(replica("survivor"), node -> soon(node).timers(timers));
+        for (int kill = 0; kill < 60; kill++) {
+            writer(replica("pod" + kill), this::soon, survivor).close();
+        }
+        await(
+                survivor,
+                () -> survivor.members().size() == 1
+                        && survivor.replica().version().size() == 1);
+        assertEquals(600, survivor.replica().boundedCounter("stock").value());
+    }
+
+    @Test
     void bothSidesOfAPartition_retireEachOtherAndReturnWithWritesAndRights() throws InterruptedException {
         GossipNode east = start(replica("east"), this::soon);
         GossipNode west = writer(replica("west"), this::soon, east);
