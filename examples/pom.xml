@@ -89,10 +89,10 @@
       <artifactId>kafka_2.13</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Without it, SLF4J warns when the pool or the driver of SQLite starts. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -134,6 +134,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../tools/crdt-inspector/src/browser/java</source>
+                <source>${project.basedir}/../integrations/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

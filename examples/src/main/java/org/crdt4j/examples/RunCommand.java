@@ -12,6 +12,7 @@ import org.crdt4j.examples.feed.FeedCommand;
 import org.crdt4j.examples.payments.PaymentsCommand;
 import org.crdt4j.examples.ride.RideCommand;
 import org.crdt4j.examples.warehouse.KafkaWarehouseCommand;
+import org.crdt4j.examples.warehouse.SqlWarehouseCommand;
 import org.crdt4j.examples.warehouse.WarehouseCommand;
 
 /**
@@ -28,6 +29,9 @@ final class RunCommand {
 
     /** The warehouse with its books on Kafka. */
     private static final String KAFKA = "kafka";
+
+    /** The warehouse with its books in a database. */
+    private static final String SQL = "sql";
 
     private static final SortedMap<String, ExampleSystem> SYSTEMS = new TreeMap<>(Map.of(
             "feed", new ExampleSystem(FeedCommand.USAGE, FeedCommand::run, FeedCommand::demo),
@@ -57,6 +61,9 @@ final class RunCommand {
         if (options.get(0).equals(KAFKA)) {
             return KafkaWarehouseCommand.demo(options.subList(1, options.size()), out, err);
         }
+        if (options.get(0).equals(SQL)) {
+            return SqlWarehouseCommand.demo(options.subList(1, options.size()), out, err);
+        }
         ExampleSystem system = SYSTEMS.get(options.get(0));
         if (system == null) {
             return usage("demo " + DEMO_OPTIONS, err);
@@ -72,7 +79,7 @@ final class RunCommand {
     /** Appends the names of the examples to a usage line. */
     static String named(String options) {
         return options + "; NAME is one of " + String.join(", ", SYSTEMS.keySet())
-                + (options.contains(DEMO_OPTIONS) ? ", " + KAFKA + ", or " + EDITOR : "");
+                + (options.contains(DEMO_OPTIONS) ? ", " + SQL + ", " + KAFKA + ", or " + EDITOR : "");
     }
 
     private static int usage(String command, PrintStream err) {

@@ -11,7 +11,7 @@ import org.crdt4j.testkit.proxy.FrameFaults;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Conducts sites that share their changes by a broker through recorded events. A site is killed while it takes events. The broker is stopped after 35 % of the
+ * Conducts sites that share their changes by a broker or a database through recorded events. A site is killed while it takes events. A broker is stopped after 35 % of the
  * events and started again after 70 %; the sites go on meanwhile.
  */
 public final class BrokerRun {
@@ -34,6 +34,7 @@ public final class BrokerRun {
     private final Progress progress;
     private final Map<String, Integer> delivered = new LinkedHashMap<>();
     private int slices;
+    private @Nullable String killed;
 
     BrokerRun(FleetJob job, Fleet fleet, @Nullable Broker broker, Story story, Progress progress) {
         this.job = job;
@@ -76,7 +77,7 @@ public final class BrokerRun {
         progress.phase("writing");
         fleet.write();
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        return new RunResult(delivered, took, cut, settled, bytes, FrameFaults.Counts.NONE, List.of());
+        return new RunResult(delivered, took, cut, killed, settled, bytes, FrameFaults.Counts.NONE, List.of());
     }
 
     private Duration restart(Broker stopped) throws IOException {
@@ -95,8 +96,9 @@ public final class BrokerRun {
             int end = Math.min(to, start + step);
             List<Arrival> slice = arrivals.subList(start, end);
             if (slices++ == KILL_AT) {
-                String killed = slice.get(0).site();
-                fleet.deliverAndKill(slice, killed, job.starter(), job.directory(killed));
+                String site = slice.get(0).site();
+                fleet.deliverAndKill(slice, site, job.starter(), job.directory(site));
+                killed = site;
             } else {
                 fleet.deliver(slice);
             }

@@ -48,7 +48,7 @@ public record FleetJob(List<String> sites, List<String> files, Path out, SiteSta
     }
 
     /**
-     * Does the job with sites that share their changes by a broker. One of them is killed meanwhile.
+     * Does the job with sites that share their changes by a broker or a database. One of them is killed meanwhile.
      *
      * @param arrivals all events in order of their arrival
      * @param broker can be stopped and started; null if it cannot

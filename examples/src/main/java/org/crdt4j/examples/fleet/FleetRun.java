@@ -113,7 +113,7 @@ public final class FleetRun {
         progress.phase("writing");
         fleet.write();
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        return new RunResult(delivered, took, cut, settled, bytes, fleet.faults(), List.of());
+        return new RunResult(delivered, took, cut, null, settled, bytes, fleet.faults(), List.of());
     }
 
     private void feed(List<Arrival> arrivals, int from, int to, String phase) throws IOException {

@@ -56,6 +56,10 @@ public final class RunReport {
 
     /** Reports how the run ended, and the faults of the network. */
     public void end(RunResult result) {
+        String killed = result.killed();
+        if (killed != null) {
+            line("Killed", "%s, while it took events; it was started again, and got those events again", killed);
+        }
         line(
                 "At the end",
                 "%s; they converged %s after the last event",
@@ -110,8 +114,8 @@ public final class RunReport {
         if (result.faults().equals(FrameFaults.Counts.NONE)) {
             page.heading("Sites");
             page.paragraph(
-                    "Each site is a process of its own. They share their changes by Apache Kafka. One was killed while"
-                            + " it took events, and started again.");
+                    "Each site is a process of its own. It stores its changes where the others read them. One was"
+                            + " killed while it took events, and started again.");
             page.table(
                     List.of("site", "events"),
                     result.delivered().entrySet().stream()

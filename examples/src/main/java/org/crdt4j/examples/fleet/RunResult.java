@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delivered the number of events delivered to each site
  * @param took the whole time, without the start of the processes
- * @param cut what happened while the link was cut; null if there were too few events for a cut
+ * @param cut what happened while the link was cut; null if it was not
+ * @param killed the site that was killed and started again, if any
  * @param settled the time from the last event until all sites had converged
  * @param bytesSent the bytes that each site has written to its sockets
  * @param faults what happened to messages between the sites
@@ -22,6 +23,7 @@ public record RunResult(
         Map<String, Integer> delivered,
         Duration took,
         @Nullable Cut cut,
+        @Nullable String killed,
         Duration settled,
         Map<String, Long> bytesSent,
         FrameFaults.Counts faults,
@@ -38,7 +40,7 @@ public record RunResult(
     public record Cut(long from, long to, int events, Duration healing) {}
 
     RunResult withDisagreements(List<String> found) {
-        return new RunResult(delivered, took, cut, settled, bytesSent, faults, List.copyOf(found));
+        return new RunResult(delivered, took, cut, killed, settled, bytesSent, faults, List.copyOf(found));
     }
 
     /**

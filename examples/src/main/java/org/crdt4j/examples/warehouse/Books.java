@@ -9,8 +9,17 @@ import org.crdt4j.replica.Transaction;
 /** Where the books of a region are kept. */
 public interface Books {
 
-    /** {@return the objects} */
+    /** {@return the objects of the whole shop} */
     ReplicaObjects objects();
+
+    /**
+     * Returns the objects of one article, which are among those of the shop unless they have a space of their own.
+     *
+     * @param sku the article
+     */
+    default ReplicaObjects objectsOf(String sku) {
+        return objects();
+    }
 
     /**
      * Changes the books of one article as one event.

@@ -23,19 +23,19 @@ final class Journal {
      */
     record Entry(String country, long units) {}
 
-    private final ReplicaObjects objects;
+    private final Books books;
 
     /**
-     * The journal among some objects.
+     * The journal in some books.
      *
-     * @param objects where it is kept; their codec knows {@link Entry}
+     * @param books where it is kept; their codec knows {@link Entry}
      */
-    Journal(ReplicaObjects objects) {
-        this.objects = objects;
+    Journal(Books books) {
+        this.books = books;
     }
 
     private ReplicatedMap<Long, Entry> of(String sku) {
-        return of(objects, sku);
+        return of(books.objectsOf(sku), sku);
     }
 
     private static ReplicatedMap<Long, Entry> of(ReplicaObjects objects, String sku) {

@@ -6,7 +6,6 @@ import java.io.InterruptedIOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +21,6 @@ import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.examples.fleet.BrokerRun;
-import org.crdt4j.examples.fleet.FleetJob;
-import org.crdt4j.examples.fleet.RunResult;
 import org.crdt4j.examples.fleet.SiteStarter;
 import org.crdt4j.examples.kafka.KafkaFigures;
 import org.jspecify.annotations.Nullable;
@@ -120,14 +117,9 @@ public final class KafkaWarehouseCommand {
             throws IOException {
         String topics = "crdt-demo-" + UUID.randomUUID();
         SiteStarter starter = SiteStarter.processes(KafkaWarehouseSite.class, movements.size(), bootstrap, topics);
-        List<String> labels =
-                Arrays.stream(SalesRegion.values()).map(SalesRegion::label).toList();
-        FleetJob job = new FleetJob(labels, RegionFiles.ALL, directory, starter, FleetJob.FAULTS);
-        var history = new StockHistory(Showcase.pick(movements, WarehouseCommand.CHARTS));
-        var story = new WarehouseStory(movements, history);
         try {
-            RunResult result = job.run(WarehouseCommand.arrivals(movements), broker, story, err);
-            return WarehouseCommand.report(result, job, story, history, Optional.of(truth), out, err);
+            return WarehouseCommand.demoWithKill(
+                    movements, truth, WarehouseCommand.job(directory, starter), broker, out, err);
         } finally {
             delete(topics, bootstrap, err);
         }

@@ -38,7 +38,7 @@ public final class RationedRegion {
      */
     public RationedRegion(Replica replica) {
         this.replica = replica;
-        journal = new Journal(replica);
+        journal = new Journal(Books.in(replica));
         openingStock = replica.map("opening-stock");
         wishes = replica.map(WISHES);
     }

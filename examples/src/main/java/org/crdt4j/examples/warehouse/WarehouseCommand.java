@@ -16,12 +16,14 @@ import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.examples.fleet.Arrival;
+import org.crdt4j.examples.fleet.BrokerRun;
 import org.crdt4j.examples.fleet.FleetJob;
 import org.crdt4j.examples.fleet.FleetRun;
 import org.crdt4j.examples.fleet.RunReport;
 import org.crdt4j.examples.fleet.RunResult;
 import org.crdt4j.examples.fleet.SiteStarter;
 import org.crdt4j.examples.input.Table;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands {@code crdt demo}, which runs on the bundled recorded movements and compares the results with the expected ones, and {@code
@@ -34,7 +36,7 @@ public final class WarehouseCommand {
 
     private static final String NO_OVERSELL = "--no-oversell";
     private static final String RESERVATIONS = "--reservations";
-    static final int CHARTS = 4;
+    private static final int CHARTS = 4;
     private static final int DEMO_SLICES = 120;
     private static final Duration DEMO_PACE = Duration.ofMillis(120);
     private static final int RUN_SLICES = 100;
@@ -79,8 +81,23 @@ public final class WarehouseCommand {
         return report(result, job, story, history, truth, out, err);
     }
 
+    /** Runs the demo with regions that share a broker or a database, and kills one of them; returns the exit code. */
+    static int demoWithKill(
+            List<Movement> movements,
+            GroundTruth truth,
+            FleetJob job,
+            BrokerRun.@Nullable Broker broker,
+            PrintStream out,
+            PrintStream err)
+            throws IOException {
+        var history = new StockHistory(Showcase.pick(movements, CHARTS));
+        var story = new WarehouseStory(movements, history);
+        RunResult result = job.run(arrivals(movements), broker, story, err);
+        return report(result, job, story, history, Optional.of(truth), out, err);
+    }
+
     /** Says how a run has ended, and writes the page about it; returns the exit code. */
-    static int report(
+    private static int report(
             RunResult result,
             FleetJob job,
             WarehouseStory story,

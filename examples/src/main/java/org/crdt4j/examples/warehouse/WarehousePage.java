@@ -24,7 +24,8 @@ final class WarehousePage {
             Corrections corrections,
             GroundTruth.Verdict verdict,
             StockHistory history) {
-        Page page = new Page("Four regions sell from one stock, and the link between them is cut");
+        boolean wasCut = result.cut() != null;
+        Page page = new Page("Four regions sell from one stock" + (wasCut ? ", and the link between them is cut" : ""));
         boolean good = result.agreed() && verdict.holds();
         page.verdict(
                 good,
@@ -36,9 +37,8 @@ final class WarehousePage {
         page.figures(figures(result, story, corrections));
         if (!history.watched().isEmpty()) {
             page.heading("Stock over time, as known to each region");
-            page.paragraph("While the link is cut, the two regions on each side know only their own sales. Where lines"
-                    + " overlap, earlier ones are drawn broader; the dashed line is the actual stock, which no region"
-                    + " knows before the link is healed.");
+            page.paragraph((wasCut ? "While the link is cut, no region knows all sales. " : "")
+                    + "Where lines overlap, earlier ones are drawn broader; the dashed line is the actual stock.");
             page.charts(StockHistory.legend(), history.charts(result, corrections));
         }
         truth(page, verdict);
@@ -85,8 +85,8 @@ final class WarehousePage {
         page.paragraph(number(verdict.everOversold())
                 + " articles were below zero at some time in the recorded order of all movements; those that"
                 + " came back by returns need no correction. The lowest stock on the way follows from one"
-                + " order of all movements. No region knows that order while the link is cut; afterwards every"
-                + " region does, for movements are written down by number.");
+                + " order of all movements. In the end every region knows that order,"
+                + " for movements are written down by number.");
     }
 
     private static void largest(Page page, Corrections corrections) {

@@ -26,7 +26,6 @@ public final class WarehouseRegion {
             .build();
 
     private final Books books;
-    private final ReplicaObjects objects;
     private final ReplicatedMap<String, Long> openingStock;
     private final ReplicatedMap<String, Long> corrections;
     private final Journal journal;
@@ -47,10 +46,9 @@ public final class WarehouseRegion {
      */
     public WarehouseRegion(Books books) {
         this.books = books;
-        objects = books.objects();
-        openingStock = objects.map("opening-stock");
-        corrections = objects.map("corrections");
-        journal = new Journal(objects);
+        openingStock = books.objects().map("opening-stock");
+        corrections = books.objects().map("corrections");
+        journal = new Journal(books);
     }
 
     /**
@@ -61,7 +59,7 @@ public final class WarehouseRegion {
     public void open(Map<String, Long> units) {
         units.forEach((sku, count) -> {
             openingStock.put(sku, count);
-            stockOf(objects, sku).increment(count);
+            stockOf(books.objectsOf(sku), sku).increment(count);
         });
     }
 
@@ -89,7 +87,7 @@ public final class WarehouseRegion {
      * @return its units, negative if it is oversold
      */
     public long stock(String sku) {
-        return stockOf(objects, sku).value();
+        return stockOf(books.objectsOf(sku), sku).value();
     }
 
     private static ReplicatedCounter stockOf(ReplicaObjects objects, String sku) {
