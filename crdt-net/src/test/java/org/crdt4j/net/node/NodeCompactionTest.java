@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.net.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.net.metrics.MicrometerMetrics;
+import org.crdt4j.replica.Replica;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Nodes compact without a call of the application. The replicas' wall clock is virtual, and runs while a test waits. */
+@Tag("slow")
+final class NodeCompactionTest {
+
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private final AtomicLong millis = new AtomicLong(1_700_000_000_000L);
+    private final List<GossipNode> nodes = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        nodes.forEach(GossipNode::close);
+    }
+
+    private GossipNode start(String name) throws InterruptedException {
+        Replica replica = Replica.builder(name)
+                .time(() -> Instant.ofEpochMilli(millis.get()))
+                .open();
+        GossipNode node = GossipNode.builder(replica)
+                .cluster("compaction")
+                .interval(Duration.ofMillis(10))
+                .seeds(nodes.stream().map(seed -> seed.address().toString()).toList())
+                .start();
+        assertTrue(nodes.isEmpty() || node.awaitCatchUp(LIMIT));
+        nodes.add(node);
+        return node;
+    }
+
+    private void await(Duration step, BooleanSupplier condition) {
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() < end, "the condition does not come true");
+            millis.addAndGet(step.toMillis());
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+
+    private static void churn(GossipNode node) {
+        for (int key = 0; key < 100; key++) {
+            node.replica().map("map").put(key, "v");
+            node.replica().map("map").remove(key);
+        }
+    }
+
+    private static boolean isCompacted(GossipNode node) {
+        return node.replica().explain("map").map(map -> map.bytes() < 100).orElse(true);
+    }
+
+    @Test
+    void nodeWithoutPeers_dropsRemovedKeys_andThenTheEmptyMap() throws InterruptedException {
+        GossipNode alone = start("alone");
+        churn(alone);
+        await(Duration.ofMinutes(5), () -> alone.replica().stats().objects() == 0);
+        assertEquals(1, alone.replica().stats().collected());
+    }
+
+    @Test
+    void membersThatHaveLeft_holdNothingUp() throws InterruptedException {
+        GossipNode eu = start("eu");
+        GossipNode us = start("us");
+        GossipNode reader = start("reader");
+        GossipNode writer = start("writer");
+        writer.replica().counter("visits").increment();
+        long begin = millis.get();
+        reader.leave();
+        writer.leave();
+        churn(eu);
+        assertTrue(us.replica().await(eu.replica().version(), LIMIT));
+
+        await(Duration.ofSeconds(5), () -> isCompacted(eu) && isCompacted(us));
+        assertTrue(millis.get() - begin < Duration.ofDays(7).toMillis());
+    }
+
+    @Test
+    void silentMember_isNamedByAMeter_untilItIsRetired() throws InterruptedException {
+        GossipNode eu = start("eu");
+        GossipNode ship = start("ship");
+        ship.replica().counter("visits").increment();
+        assertTrue(eu.replica().await(ship.replica().version(), LIMIT));
+        ship.close();
+        churn(eu);
+        var registry = new SimpleMeterRegistry();
+        MicrometerMetrics.bind(eu, registry);
+
+        await(
+                Duration.ofHours(1),
+                () -> registry.get("crdt4j.replica.compaction.awaited").gauge().value() == 1);
+        var silence = registry.get("crdt4j.replica.compaction.silence")
+                .tag("awaited", ship.replica().id().toString())
+                .gauge();
+        assertTrue(silence.value() >= 3_600);
+
+        eu.replica().retire(ship.replica().id());
+        await(Duration.ofHours(3), () -> isCompacted(eu));
+        assertEquals(0, silence.value());
+        assertEquals(Map.of(), eu.replica().compaction().waitsFor());
+    }
+}
