@@ -40,6 +40,7 @@ final class Census {
     private final Deque<Message.Progress> waiting = new ArrayDeque<>(MAX_WAITING_REPORTS);
 
     private ReplicaId self;
+    private boolean hasHandedOver;
     private VersionVector counted = VersionVector.empty();
     private long countedAt;
 
@@ -72,6 +73,7 @@ final class Census {
             ReplicaId former = self;
             self = state.id();
             left(former, now);
+            hasHandedOver = handedOver.apply(false).contains(former) && received.max(former) > 0;
         }
         joinWaiting();
         VersionVector version = received.shortVersion();
@@ -84,8 +86,14 @@ final class Census {
             }
         });
         counted = version;
-        members.put(new Member(self, version, now, now, Presence.PRESENT, true));
+        members.put(own(now));
         members.removeIf(this::isForgotten);
+    }
+
+    /* the identity that a replica takes when it hands its own over is not to be waited for */
+    private Member own(long now) {
+        boolean isEnding = hasHandedOver && state.identity().lastEvent() == 0;
+        return new Member(self, counted, now, now, isEnding ? Presence.ENDED : Presence.PRESENT, true);
     }
 
     /* A replica that is in no version cannot be retired by anyone, so it is not waited for without end. */
@@ -102,7 +110,7 @@ final class Census {
         count(now);
         reportsToMake = Math.max(0, reportsToMake - 1);
         members.condense(now, period);
-        members.put(new Member(self, counted, now, now, Presence.PRESENT, true));
+        members.put(own(now));
         return List.copyOf(members.all());
     }
 
