@@ -212,6 +212,21 @@ final class AutomaticCompactionTest {
     }
 
     @Test
+    void processesThatAreKilledBeforeTheyReport_doNotStopCompaction() {
+        for (int day = 0; day < 12; day++) {
+            Replica pod = cluster.builder("pod").open();
+            eu.receive(pod.capabilities());
+            if (day == 1) {
+                churn(eu, "map");
+            }
+            cluster.run(Duration.ofHours(1), 1, eu, us);
+            eu.succession().retireAbsent(pod.id());
+            cluster.days(1, eu, us);
+        }
+        assertCompacted("map", eu, us);
+    }
+
+    @Test
     void identityThatWasHandedOver_isNotWaitedFor() {
         ship.counter("visits").increment();
         cluster.settle(eu, us, ship);

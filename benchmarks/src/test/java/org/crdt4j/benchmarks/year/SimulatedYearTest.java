@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
@@ -130,6 +129,8 @@ final class SimulatedYearTest {
         Replica pod = open("pod", Storage.none());
         List<Replica> withPod = new ArrayList<>(present);
         withPod.add(pod);
+        pod.tick();
+        talk(pod, eu, pod.capabilities());
         talk(pod, eu, pod.digest());
         pod.counter("requests").increment();
         for (int round = 0; round < ROUNDS_A_DAY; round++) {
@@ -138,11 +139,11 @@ final class SimulatedYearTest {
                 millis.incrementAndGet();
                 churn.step(writer);
             }
+            millis.addAndGet(Duration.ofMinutes(1).toMillis());
             compare(round == 0 ? withPod : present);
-            millis.addAndGet(Duration.ofDays(1).toMillis() / ROUNDS_A_DAY);
+            millis.addAndGet(Duration.ofDays(1).dividedBy(ROUNDS_A_DAY).minusMinutes(1).toMillis());
             if (round == 0) {
-                ReplicaId killed = pod.id();
-                eu.succession().retireAbsent(killed);
+                eu.succession().retireAbsent(pod.id());
             }
         }
     }

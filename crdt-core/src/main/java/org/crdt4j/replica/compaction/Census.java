@@ -44,6 +44,10 @@ final class Census {
     private VersionVector counted = VersionVector.empty();
     private long countedAt;
 
+    /* What could be dropped before a replica was known need not wait for it. Otherwise processes that end before their first report would stop
+     * all compaction, if there is one every week. */
+    private VersionVector stableSoFar = VersionVector.empty();
+
     /* the time at which silence is measured: the present, except after a pause */
     private long judgedAt;
     private int reportsToMake;
@@ -80,7 +84,7 @@ final class Census {
         version.forEach((origin, event) -> {
             Member known = members.get(origin);
             if (known == null) {
-                members.put(Member.noticed(origin, now, false));
+                members.put(noticed(origin, now, false));
             } else if (counted.get(origin) > 0 && event > counted.get(origin)) {
                 members.put(known.heardAt(Math.max(now, known.heard())));
             }
@@ -88,6 +92,10 @@ final class Census {
         counted = version;
         members.put(own(now));
         members.removeIf(this::isForgotten);
+    }
+
+    private Member noticed(ReplicaId id, long time, boolean isCurrent) {
+        return Member.noticed(id, time, isCurrent).having(stableSoFar);
     }
 
     /* the identity that a replica takes when it hands its own over is not to be waited for */
@@ -118,7 +126,7 @@ final class Census {
     void receive(Message.Progress report, long now) {
         members.join(report.members().stream()
                 .filter(member -> member.presence() == Presence.PRESENT && isNews(member))
-                .map(member -> Member.noticed(member.id(), Math.min(now, member.silentSince()), member.isCurrent()))
+                .map(member -> noticed(member.id(), Math.min(now, member.silentSince()), member.isCurrent()))
                 .toList());
         if (waiting.size() == MAX_WAITING_REPORTS) {
             waiting.removeLast(); // the oldest is the first to be covered
@@ -146,7 +154,7 @@ final class Census {
 
     /** Records a replica of this release. */
     void notice(ReplicaId id, long now) {
-        members.join(List.of(Member.noticed(id, now, true)));
+        members.join(List.of(noticed(id, now, true)));
     }
 
     /** Records a sign of life of a replica of 0.1.0 or 0.2.0. */
@@ -191,6 +199,7 @@ final class Census {
             }
         }
         VersionVector active = meet(received.version(), ofActive);
+        stableSoFar = stableSoFar.join(active).meet(counted);
         return new Horizon(meet(active, ofLeftOut), active, leftOut, areAllCurrent);
     }
 

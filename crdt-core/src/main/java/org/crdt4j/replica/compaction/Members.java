@@ -128,8 +128,9 @@ final class Members {
     private record Span(long length, long number) {
 
         static Span of(Member member, long now, long shortest) {
-            long length = Long.highestOneBit(Math.max(shortest, (now - member.reported()) / SPANS_PER_AGE));
-            return member.has().isEmpty() ? new Span(0, 0) : new Span(length, member.reported() / length);
+            long time = member.reported() == 0 ? member.silentSince() : member.reported();
+            long length = Long.highestOneBit(Math.max(shortest, (now - time) / SPANS_PER_AGE));
+            return member.has().isEmpty() ? new Span(0, 0) : new Span(length, time / length);
         }
     }
 

@@ -15,7 +15,7 @@ import org.crdt4j.crdt.WireOutput;
  * What is known of one replica, for compaction. Times are milliseconds of wall clocks.
  *
  * @param id the replica
- * @param has events that it had when it was {@code reported}; it may have had more
+ * @param has events that it had when it was {@code reported}; it may have had more. Before its first report, those that were stable when it was noticed
  * @param reported the time of this statement, 0 if only the identity is known
  * @param heard when it was last known to be running; if it never was, minus the time at which it was first noticed
  * @param presence whether it is expected to report again
@@ -109,9 +109,17 @@ public record Member(ReplicaId id, VersionVector has, long reported, long heard,
         return !isCurrent && reported > 0 && presence == Presence.PRESENT;
     }
 
-    /** Returns the later statement, and the latest sign of life; of two times of notice, the earlier one. */
+    /**
+     * Returns the later statement, and the latest sign of life; of two times of notice, the earlier one. The first statement of a replica
+     * adds to what it was taken to have.
+     */
     public Member join(Member other) {
-        Member later = other.reported > reported || (other.reported == reported && !isCurrent) ? other : this;
+        Member later = this;
+        if (other.reported > reported) {
+            later = reported == 0 && other.isCurrent ? other.having(other.has.join(has)) : other;
+        } else if (reported == 0 && other.isCurrent && !isCurrent) {
+            later = other.having(has);
+        }
         return later.heardAt(Math.max(heard, other.heard));
     }
 
