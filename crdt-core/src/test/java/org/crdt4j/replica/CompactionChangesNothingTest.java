@@ -111,16 +111,18 @@ final class CompactionChangesNothingTest {
         private void change(Replica replica) {
             int key = random.nextInt(KEYS);
             int value = random.nextInt(100);
-            Instant late = cluster.now().minus(Duration.ofDays(random.nextInt(40))).minusMillis(1 + value);
+            Instant late =
+                    cluster.now().minus(Duration.ofDays(random.nextInt(40))).minusMillis(1 + value);
             var counters = replica.mapOf("counters", ResettableCounter.type());
             var maps = replica.mapOf("maps", LastWriterWinsMap.<Integer, Integer>type());
             var operations = replica.operations("operations", OpAddWinsSet.<Integer>type());
             switch (random.nextInt(14)) {
                 case 0 -> replica.map("map").put(key, value);
-                case 1 -> replica.update(tx -> {
-                    tx.map("map").remove(key);
-                    tx.counterMap("counts").remove(key);
-                });
+                case 1 ->
+                    replica.update(tx -> {
+                        tx.map("map").remove(key);
+                        tx.counterMap("counts").remove(key);
+                    });
                 case 2, 3 -> replica.counterMap("counts").increment(key % 2, value);
                 case 4 -> replica.counter("counter").increment(value);
                 case 5 -> replica.counter("counter").delete();

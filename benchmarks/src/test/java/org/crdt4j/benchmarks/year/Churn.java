@@ -83,6 +83,8 @@ final class Churn {
 
     /** Returns the keys of the sessions that were added and not removed. */
     List<String> liveSessions() {
-        return IntStream.range(step - LIVE, step).mapToObj(key -> "session-" + key).toList();
+        return IntStream.range(step - LIVE, step)
+                .mapToObj(key -> "session-" + key)
+                .toList();
     }
 }

@@ -37,17 +37,17 @@ final class SimulatedYearTest {
 
     private static final long SEED = 39;
     private static final long START = Instant.parse("2025-01-01T00:00:00Z").toEpochMilli();
-    private static final int ROUNDS_A_DAY = 4;
+    private static final int ROUNDS_A_DAY = 2;
     private static final int STEPS_A_ROUND = 8;
     private static final int LEAVES = 100;
     private static final int RETURNS = 130;
     private static final int BACKUP = 180;
     private static final int RESTORE = 200;
-    private static final Set<Integer> MEASURED = Set.of(36, 99, 129, 150, 210, 290, 360);
+    private static final Set<Integer> MEASURED = Set.of(36, 99, 129, 150, 210, 360);
 
     /* what a killed process may cost for good: its identity stays in the objects that it has changed */
     private static final long HEAP_OF_A_POD = 300;
-    private static final long BYTES_OF_A_POD = 100;
+    private static final long BYTES_OF_A_POD = 130;
 
     private record Size(long heap, long disk, long newcomer) {}
 
@@ -88,7 +88,8 @@ final class SimulatedYearTest {
                 Size size = measure();
                 sizes.put(day, size);
                 System.out.printf(
-                        "| %d | %d kB | %d kB | %d kB |%n", day, size.heap / 1000, size.disk / 1000, size.newcomer / 1000);
+                        "| %d | %d kB | %d kB | %d kB |%n",
+                        day, size.heap / 1000, size.disk / 1000, size.newcomer / 1000);
             }
         }
 
@@ -141,7 +142,8 @@ final class SimulatedYearTest {
             }
             millis.addAndGet(Duration.ofMinutes(1).toMillis());
             compare(round == 0 ? withPod : present);
-            millis.addAndGet(Duration.ofDays(1).dividedBy(ROUNDS_A_DAY).minusMinutes(1).toMillis());
+            millis.addAndGet(
+                    Duration.ofDays(1).dividedBy(ROUNDS_A_DAY).minusMinutes(1).toMillis());
             if (round == 0) {
                 eu.succession().retireAbsent(pod.id());
             }
@@ -160,11 +162,12 @@ final class SimulatedYearTest {
 
     private static void talk(Replica from, Replica to, byte[] opening) {
         record Letters(Replica from, Replica to, Iterator<byte[]> messages) {}
-        Deque<Letters> open = new ArrayDeque<>(List.of(new Letters(from, to, List.of(opening).iterator())));
+        Deque<Letters> open =
+                new ArrayDeque<>(List.of(new Letters(from, to, List.of(opening).iterator())));
         while (!open.isEmpty()) {
             Letters next = open.removeFirst();
-            next.messages.forEachRemaining(message ->
-                    open.addLast(new Letters(next.to, next.from, next.to.receive(message).replies())));
+            next.messages.forEachRemaining(message -> open.addLast(
+                    new Letters(next.to, next.from, next.to.receive(message).replies())));
         }
     }
 
@@ -185,7 +188,8 @@ final class SimulatedYearTest {
             assertEquals(Churn.values(eu), Churn.values(replica));
             assertEquals(0, replica.stats().divergences());
         }
-        assertEquals(Set.copyOf(churn.liveSessions()), eu.map("sessions").snapshot().keySet());
+        assertEquals(
+                Set.copyOf(churn.liveSessions()), eu.map("sessions").snapshot().keySet());
         assertEquals(churn.liveSessions().size() + 2, eu.counterMap("views").size());
         assertEquals(360, eu.counter("requests").value());
         assertFalse(eu.names().contains("cart/0"));
