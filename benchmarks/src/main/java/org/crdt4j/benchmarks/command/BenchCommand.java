@@ -22,6 +22,7 @@ import org.crdt4j.benchmarks.report.Run;
 import org.crdt4j.benchmarks.report.RunPages;
 import org.crdt4j.benchmarks.report.Section;
 import org.crdt4j.benchmarks.report.SuiteResult;
+import org.crdt4j.benchmarks.spaces.Postgres;
 
 /** Runs {@code crdt bench}: measures, stores the results, and compares them. */
 public final class BenchCommand {
@@ -76,6 +77,10 @@ public final class BenchCommand {
             }
             case CHECK -> check(request);
             case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, NETWORK -> measure(request);
+            case SPACES -> {
+                Postgres.check(request.jdbc());
+                yield measure(request);
+            }
         };
     }
 
@@ -113,7 +118,7 @@ public final class BenchCommand {
         Session session = new Session(request.jdk(), err);
         session.run(plan.steps());
         for (Probe probe : plan.probes()) {
-            session.probe(probe);
+            session.probe(probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")));
         }
         err.printf("done in %s%n", Durations.text(session.seconds()));
         return run(request, commit, jdk, session.entries(), session.failed());

@@ -18,6 +18,8 @@ final class Help {
           --updates        one update through a replica (W12), beside 0.1.0; about four minutes
           --changes        one change of a large object (W13), beside 0.2.0; under five minutes
           --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
+          --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
+                           a million spaces in 256 MB of heap instead, in a few minutes
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise
           --docs           measures nothing; updates all pages and pictures from the stored results
@@ -32,6 +34,7 @@ final class Help {
         Options
           --only NAMES     workloads (W3, W3m, W6, W9, tree, text) or sections (workloads, elements, worst, ...), separated by commas
           --jdk DIR        the JDK to measure; default: the one that runs this command
+          --jdbc URL       your PostgreSQL for --spaces, in a schema that is created and dropped
           --machine TEXT   description of the machine in the results; default: cores, memory, system
           --out DIR        where to write; default: benchmarks/results
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.Release;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.report.Section;
@@ -51,6 +52,7 @@ final class Plan {
             }
         }
         plan.addProbes();
+        plan.addSpaces();
         return plan;
     }
 
@@ -81,7 +83,7 @@ final class Plan {
             case ELEMENTS -> bySize(measure, "size", sizes());
             case REPLICAS -> bySize(measure, "replicas", powers(3, isSmoke() ? 1 : 5));
             case VALUES -> bySize(measure, "bytes", isSmoke() ? new int[] {1 << 10} : kibibytes());
-            case HEAP, PAIR, CLUSTER ->
+            case HEAP, PAIR, CLUSTER, SPACES ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
@@ -288,6 +290,27 @@ final class Plan {
         }
         if (wantsOneOf(Measure.CLUSTER_IDLE)) {
             probes.add(Probe.CLUSTERS);
+        }
+    }
+
+    private void addSpaces() {
+        List<String> workloads = Stream.of(
+                        Measure.SPACES_WRITES,
+                        Measure.SPACES_HOT_WRITES,
+                        Measure.SPACES_LISTENER,
+                        Measure.SPACES_LOAD,
+                        Measure.SPACES_SMALL_HEAP)
+                .filter(request::wants)
+                .map(Measure::workload)
+                .toList();
+        if (!workloads.isEmpty()) {
+            probes.add(Probe.spaces(workloads));
+        }
+        if (request.wants(Measure.SPACES_MANY)) {
+            probes.add(Probe.manySpaces(LARGE, Measure.SPACES_MANY, Measure.SPACES_MANY_HEAP));
+        }
+        if (request.names(Measure.SPACES_MILLION)) {
+            probes.add(Probe.manySpaces(MILLION, Measure.SPACES_MILLION, Measure.SPACES_MILLION_HEAP));
         }
     }
 

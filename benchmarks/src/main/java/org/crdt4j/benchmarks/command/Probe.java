@@ -7,8 +7,11 @@ import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
+import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.scale.ReplicaProbe;
 import org.crdt4j.benchmarks.scale.StorageProbe;
+import org.crdt4j.benchmarks.spaces.ManySpacesProbe;
+import org.crdt4j.benchmarks.spaces.SpacesProbe;
 import org.crdt4j.benchmarks.text.TextSizes;
 import org.crdt4j.benchmarks.workload.AllocationProbe;
 import org.crdt4j.benchmarks.workload.SizeProbe;
@@ -21,8 +24,11 @@ import org.crdt4j.benchmarks.worst.WorstProbe;
  * @param main its class
  * @param arguments its arguments after the file
  * @param seconds the estimated time
+ * @param heapMiB the heap of its process
  */
-record Probe(String title, String main, List<String> arguments, double seconds) {
+record Probe(String title, String main, List<String> arguments, double seconds, int heapMiB) {
+
+    private static final int HEAP_MIB = 6 * 1024;
 
     /** Heap and bytes of all contenders: W7 and W8. */
     static final Probe SIZES = new Probe("bytes and heap", SizeProbe.class.getName(), List.of(), 30);
@@ -43,6 +49,26 @@ record Probe(String title, String main, List<String> arguments, double seconds) 
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
+
+    Probe(String title, String main, List<String> arguments, double seconds) {
+        this(title, main, arguments, seconds, HEAP_MIB);
+    }
+
+    /** Some workloads of spaces. */
+    static Probe spaces(List<String> workloads) {
+        return new Probe("spaces", SpacesProbe.class.getName(), workloads, 11 * workloads.size());
+    }
+
+    /** Many spaces in a small heap. */
+    static Probe manySpaces(int count, Measure time, Measure heap) {
+        List<String> arguments = List.of("" + count, time.key(), heap.key());
+        return new Probe(
+                count + " spaces",
+                ManySpacesProbe.class.getName(),
+                arguments,
+                count / 5_000.0,
+                ManySpacesProbe.HEAP_MIB);
+    }
 
     /** Heap, bytes and start of replicas of many objects. */
     static Probe replicas(List<String> sizes) {

@@ -25,9 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param jdk the JDK to measure
  * @param machine the description of the machine
  * @param out the directory for the results
+ * @param jdbc the URL of the database for spaces
  */
 record Request(
-        Task task, Mode mode, Optional<String> only, Optional<Path> jdk, Optional<String> machine, Optional<Path> out) {
+        Task task,
+        Mode mode,
+        Optional<String> only,
+        Optional<Path> jdk,
+        Optional<String> machine,
+        Optional<Path> out,
+        Optional<String> jdbc) {
 
     /** The tasks of the command. */
     enum Task {
@@ -45,6 +52,8 @@ record Request(
         CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
+        /** Spaces on PostgreSQL. */
+        SPACES,
         /** Updates the pages and pictures of the stored results. */
         DOCS,
         /** Compares with the stored result. */
@@ -61,6 +70,7 @@ record Request(
                 case UPDATES -> Section.Kind.UPDATES;
                 case CHANGES -> Section.Kind.CHANGES;
                 case NETWORK -> Section.Kind.NETWORK;
+                case SPACES -> Section.Kind.SPACES;
                 default -> Section.Kind.WORKLOADS;
             };
         }
@@ -83,19 +93,19 @@ record Request(
             "--updates", Task.UPDATES,
             "--changes", Task.CHANGES,
             "--network", Task.NETWORK,
+            "--spaces", Task.SPACES,
             "--docs", Task.DOCS,
             "--check", Task.CHECK,
-            "--help", Task.HELP,
-            "-h", Task.HELP);
+            "--help", Task.HELP);
     private static final Map<String, Mode> MODES = Map.of("--quick", Mode.QUICK, "--smoke", Mode.SMOKE);
-    private static final Set<String> VALUED = Set.of("--only", "--jdk", "--machine", "--out");
+    private static final Set<String> VALUED = Set.of("--only", "--jdk", "--machine", "--out", "--jdbc");
 
     static Request parse(List<String> arguments) throws BenchException {
         @Nullable Task task = null;
         @Nullable Mode mode = null;
         Map<String, String> values = new HashMap<>();
         for (int index = 0; index < arguments.size(); index++) {
-            String argument = arguments.get(index);
+            String argument = arguments.get(index).equals("-h") ? "--help" : arguments.get(index);
             int equals = argument.indexOf('=');
             String name = equals < 0 ? argument : argument.substring(0, equals);
             if (TASKS.containsKey(argument)) {
@@ -111,7 +121,8 @@ record Request(
                     throw BenchException.usage(name + " was given twice");
                 }
             } else {
-                throw BenchException.usage("unknown option " + argument + "; see crdt bench --help");
+                String shown = argument.replaceFirst("(?s):.*", ":..."); // a URL may have a password
+                throw BenchException.usage("unknown option " + shown + "; see crdt bench --help");
             }
         }
         return new Request(
@@ -120,7 +131,8 @@ record Request(
                         Optional.ofNullable(values.get("--only")),
                         Optional.ofNullable(values.get("--jdk")).map(Path::of),
                         Optional.ofNullable(values.get("--machine")),
-                        Optional.ofNullable(values.get("--out")).map(Path::of))
+                        Optional.ofNullable(values.get("--out")).map(Path::of),
+                        Optional.ofNullable(values.get("--jdbc")))
                 .checked();
     }
 
@@ -141,9 +153,12 @@ record Request(
                         "--only: there is no " + name + "; there are " + String.join(", ", selectable()));
             }
         }
-        if ((task == Task.CHECK || task == Task.NETWORK) && mode != Mode.FULL) {
+        if (Set.of(Task.CHECK, Task.NETWORK, Task.SPACES).contains(task) && mode != Mode.FULL) {
             throw BenchException.usage(
-                    (task == Task.CHECK ? "--check" : "--network") + " cannot be combined with --quick or --smoke");
+                    "--" + task.name().toLowerCase(Locale.ROOT) + " cannot be combined with --quick or --smoke");
+        }
+        if (jdbc.isPresent() && task != Task.SPACES) {
+            throw BenchException.usage("--jdbc needs --spaces");
         }
         return this;
     }
@@ -160,6 +175,11 @@ record Request(
                         measure -> List.of(measure.workload(), measure.section().name()).stream())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns whether {@code --only} names the workload of a measure. */
+    boolean names(Measure measure) {
+        return selected().stream().anyMatch(measure.workload()::equalsIgnoreCase);
     }
 
     /** Returns whether a measure was requested. */

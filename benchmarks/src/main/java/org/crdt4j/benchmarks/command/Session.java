@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.crdt4j.benchmarks.report.Figure;
 import org.crdt4j.benchmarks.report.Results;
@@ -32,8 +33,6 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs steps and probes one after the other, prints the progress, and collects the results. */
 final class Session {
-
-    private static final int PROBE_HEAP_MIB = 6 * 1024;
 
     private final Optional<Path> jdk;
     private final PrintStream progress;
@@ -158,12 +157,12 @@ final class Session {
         return options.build();
     }
 
-    /** Runs a probe in a separate process, on the JDK to measure. */
-    void probe(Probe probe) throws BenchException {
+    /** Runs a probe in a separate process, on the JDK to measure, with more environment variables. */
+    void probe(Probe probe, Map<String, String> variables) throws BenchException {
         try {
             Path file = Files.createTempFile("crdt-bench", ".json");
             try {
-                start(probe, file);
+                start(probe, variables, file);
                 for (JsonElement entry :
                         JsonParser.parseString(Files.readString(file)).getAsJsonArray()) {
                     entries.add(entry);
@@ -177,11 +176,11 @@ final class Session {
         progress.printf(Locale.ROOT, "[%s] counted %s%n", Durations.text(seconds()), probe.title());
     }
 
-    private void start(Probe probe, Path file) throws IOException, BenchException {
+    private void start(Probe probe, Map<String, String> variables, Path file) throws IOException, BenchException {
         String java = jdk.map(Path::toString).orElse(System.getProperty("java.home")) + "/bin/java";
         List<String> command = new ArrayList<>(List.of(
                 java,
-                "-Xmx" + PROBE_HEAP_MIB + "m",
+                "-Xmx" + probe.heapMiB() + "m",
                 Contender.JVM_ARGUMENT,
                 // JOL can read these objects without it, but throws an exception for each inaccessible field.
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
@@ -194,8 +193,9 @@ final class Session {
                 probe.main(),
                 file.toString()));
         command.addAll(probe.arguments());
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(variables);
+        Process process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {

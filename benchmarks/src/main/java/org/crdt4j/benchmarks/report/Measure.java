@@ -10,6 +10,7 @@ import static org.crdt4j.benchmarks.report.Section.OBJECTS;
 import static org.crdt4j.benchmarks.report.Section.PAIR;
 import static org.crdt4j.benchmarks.report.Section.REPLICAS;
 import static org.crdt4j.benchmarks.report.Section.SIMULATED;
+import static org.crdt4j.benchmarks.report.Section.SPACES;
 import static org.crdt4j.benchmarks.report.Section.STORAGE;
 import static org.crdt4j.benchmarks.report.Section.TEXT;
 import static org.crdt4j.benchmarks.report.Section.TREE;
@@ -212,6 +213,35 @@ public enum Measure {
     CLUSTER_MEDIAN(CLUSTER, "cluster", "one change to all nodes, median", "cluster-p50", Target.absolute(10e6)),
     CLUSTER_P99(CLUSTER, "cluster", "one change to all nodes, p99", "cluster-p99", Target.absolute(50e6)),
     CLUSTER_BYTES(CLUSTER, "cluster", "bytes a change and receiver", "cluster-bytes", Target.absolute(150)),
+
+    SPACES_WRITES(
+            SPACES,
+            "writes",
+            "a confirmed write to N spaces, 500 at once",
+            "spaces-writes",
+            Target.timesFloor(1 / 0.6)),
+    SPACES_WRITE(SPACES, "writes", "a confirmed write to N spaces, one at a time", "spaces-write"),
+    SPACES_HOT_WRITES(
+            SPACES, "hot", "two processes, one space, 500 writes at once", "spaces-hot-writes", Target.timesFloor(2)),
+    SPACES_HOT_WRITE(
+            SPACES, "hot", "two processes, one space, one write at a time", "spaces-hot-write", Target.timesFloor(2)),
+    SPACES_LISTENER(
+            SPACES, "listener", "a change to a listener of another process", "spaces-listener", Target.timesFloor(1.5)),
+    SPACES_LOAD(SPACES, "load", "loading a small space", "spaces-load", Target.timesFloor(2)),
+    SPACES_SMALL_HEAP(SPACES, "heap", "heap of a small loaded space", "spaces-small-heap", Target.absolute(4_096)),
+    SPACES_COUNTER_HEAP(
+            SPACES, "heap", "heap of a space with a busy counter", "spaces-counter-heap", Target.absolute(32_768)),
+    SPACES_BUDGET_SMALL(
+            SPACES, "heap", "heap beside the budget: small spaces", "spaces-budget-small", Target.timesFloor(1)),
+    SPACES_BUDGET_COUNTERS(
+            SPACES, "heap", "heap beside the budget: busy counters", "spaces-budget-counters", Target.timesFloor(1)),
+    SPACES_BUDGET_TEXTS(
+            SPACES, "heap", "heap beside the budget: large texts", "spaces-budget-texts", Target.timesFloor(1)),
+    SPACES_MANY(SPACES, "many", "loading and writing one of N new spaces, in 256 MB", "spaces-many"),
+    SPACES_MANY_HEAP(SPACES, "many", "live heap after N spaces", "spaces-many-heap"),
+    SPACES_MILLION(SPACES, "million", "loading and writing one of N new spaces, in 256 MB", "spaces-million"),
+    SPACES_MILLION_HEAP(
+            SPACES, "million", "live heap after N spaces", "spaces-million-heap", Target.absolute(256 << 20)),
 
     SIMULATED_MEDIAN(SIMULATED, "cluster", "a change is everywhere, median", "simulated-median"),
     SIMULATED_WORST(SIMULATED, "cluster", "a change is everywhere, slowest", "simulated-worst"),

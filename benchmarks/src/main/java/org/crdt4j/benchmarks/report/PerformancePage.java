@@ -61,6 +61,8 @@ final class PerformancePage {
             case "pair" -> table(Section.PAIR, NetworkTables::pair);
             case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);
             case "simulated" -> figures(Section.SIMULATED);
+            case "spaces" ->
+                table(Section.SPACES, results -> RunPages.spaces(results).targets());
             case "networkbehind" ->
                 shown(Section.CLUSTER).map(PerformancePage::behind).orElse(NOT_YET);
             default -> throw new IllegalArgumentException("the template asks for {{" + place + "}}, which is unknown");

@@ -98,6 +98,7 @@ public record Run(
         }
         return switch (kind) {
             case NETWORK -> "at fixed rates";
+            case SPACES -> "ours and the floor in turns; the round with the median ratio";
             case SIMULATED -> "on virtual time";
             default -> "sizes only";
         };

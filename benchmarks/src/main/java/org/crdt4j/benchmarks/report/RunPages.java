@@ -54,7 +54,13 @@ public final class RunPages {
         List<String> lines = new ArrayList<>(new Table(workloads(result)).behind());
         lines.addAll(OwnTables.deliveryBehind(result.results()));
         lines.addAll(new Table(new Comparison(result.results().figures(Section.CLUSTER))).behind());
+        lines.addAll(spaces(result.results()).behind());
         return lines;
+    }
+
+    /** Returns the table of spaces, each row beside plain JDBC or collections. */
+    static Table spaces(Results results) {
+        return new Table(new Comparison(results.figures(Section.SPACES)));
     }
 
     /** Formats the main table for a terminal. */
@@ -71,6 +77,7 @@ public final class RunPages {
         section(text, "Worst cases", plain(OwnTables.worst(result.results())));
         section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(result.results())));
         section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(result.results())));
+        section(text, Section.SPACES.title(), plain(spaces(result.results()).targets()));
         for (Section section : tables(result)) {
             section(text, section.title(), plain(figures(result.results(), section)));
         }
@@ -119,6 +126,7 @@ public final class RunPages {
         append(text, "Worst cases", markdown(OwnTables.worst(result.results())));
         append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(result.results())));
         append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(result.results())));
+        append(text, Section.SPACES.title(), markdown(spaces(result.results()).targets()));
         for (Section section : tables(result)) {
             append(text, section.title(), markdown(figures(result.results(), section)));
         }

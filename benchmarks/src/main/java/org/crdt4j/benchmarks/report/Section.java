@@ -33,6 +33,8 @@ public enum Section {
     PAIR(Kind.NETWORK, "Two nodes on loopback sockets"),
     /** Larger clusters, compared with another library. */
     CLUSTER(Kind.NETWORK, "Clusters on loopback sockets"),
+    /** Spaces in a database. */
+    SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
     /** An increasing number of nodes, on virtual time. */
     SIMULATED(Kind.SIMULATED, "A simulated cluster of N nodes");
 
@@ -70,6 +72,8 @@ public enum Section {
         CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
+        /** Spaces on PostgreSQL. */
+        SPACES,
         /** Nodes on virtual time; a test in crdt-net generates the figures. */
         SIMULATED
     }

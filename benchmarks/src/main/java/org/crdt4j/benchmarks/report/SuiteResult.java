@@ -65,7 +65,7 @@ public final class SuiteResult {
 
     /** {@return this result after a later run of the same suite} */
     public SuiteResult updatedBy(Run later) {
-        if (later.only().isEmpty()) {
+        if (later.only().isEmpty() && later.kind() != Section.Kind.SPACES) { // which leaves out the million
             return of(later);
         }
         var measured = later.results().measures();

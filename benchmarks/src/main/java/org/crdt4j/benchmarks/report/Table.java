@@ -24,17 +24,29 @@ final class Table {
         Grid grid = new Grid(
                 2, List.of("", "work", "N", "ours", "floor", "ours / floor", "target", "best peer", "peer / ours"));
         for (Row row : comparison.rows()) {
-            List<String> cells = start(row);
-            cells.add(row.figure(Comparison.OURS).map(Quantity::of).orElse(""));
-            cells.add(row.figure(Comparison.FLOOR).map(Quantity::of).orElse(""));
-            cells.add(ratio(row.ratio(Comparison.OURS, Comparison.FLOOR)));
-            cells.add(target(row));
+            List<String> cells = besideFloor(row);
             Optional<String> best = bestPeer(row);
             cells.add(best.map(Contenders::name).orElse(""));
             cells.add(best.map(peer -> lead(row, peer)).orElse(""));
             grid.add(cells);
         }
         return grid;
+    }
+
+    /** Ours, the floor and the target, for a suite without peers. */
+    Grid targets() {
+        Grid grid = new Grid(2, List.of("", "work", "N", "ours", "floor", "ours / floor", "target"));
+        comparison.rows().forEach(row -> grid.add(besideFloor(row)));
+        return grid;
+    }
+
+    private static List<String> besideFloor(Row row) {
+        List<String> cells = start(row);
+        cells.add(row.figure(Comparison.OURS).map(Quantity::of).orElse(""));
+        cells.add(row.figure(Comparison.FLOOR).map(Quantity::of).orElse(""));
+        cells.add(ratio(row.ratio(Comparison.OURS, Comparison.FLOOR)));
+        cells.add(target(row));
+        return cells;
     }
 
     /** The ratio of each peer to ours; in bold if it is below 1. */

@@ -110,6 +110,21 @@ class PlanTest {
     }
 
     @Test
+    void spaces_takeUnderNinetySeconds_withoutTheMillion() throws BenchException {
+        Plan plan = plan("--spaces");
+        assertEquals(
+                List.of("spaces", "100000 spaces"),
+                plan.probes().stream().map(Probe::title).toList());
+        assertTrue(plan.steps().isEmpty() && plan.seconds() < 90, () -> "it takes " + Durations.text(plan.seconds()));
+        assertEquals(
+                List.of(Probe.manySpaces(1_000_000, Measure.SPACES_MILLION, Measure.SPACES_MILLION_HEAP)),
+                plan("--spaces", "--only", "million").probes());
+        assertEquals(
+                List.of(Probe.spaces(List.of("hot"))),
+                plan("--spaces", "--only", "hot").probes());
+    }
+
+    @Test
     void changes_takeUnderFiveMinutes_besideTheRelease() throws BenchException {
         Plan plan = plan("--changes");
         assertEquals(Set.of("OURS", "RELEASE_0_2"), values(plan, Measure.CHANGE_NESTED_ADD, "contender"));
