@@ -3,6 +3,7 @@
 @SuppressWarnings("module") // the modules that get the internal packages are built later
 module org.crdt4j.spaces {
     requires transitive org.crdt4j.core;
+    requires transitive java.net.http;
     requires static transitive org.jspecify;
     requires static jakarta.servlet;
     requires static jakarta.websocket;
@@ -13,6 +14,7 @@ module org.crdt4j.spaces {
     exports org.crdt4j.spaces.servlet;
     exports org.crdt4j.spaces.socket;
     exports org.crdt4j.spaces.store;
+    exports org.crdt4j.spaces.sync;
     exports org.crdt4j.spaces.cache to
             org.crdt4j.kafka;
     exports org.crdt4j.spaces.socket.link to

@@ -454,12 +454,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
+        return replicaLock.changing(() -> deltasUnderLock(seen));
+    }
+
+    List<byte[]> deltasUnderLock(VersionVector seen) {
         List<byte[]> messages = new ArrayList<>();
-        return replicaLock.changing(() -> {
-            protocol().replies.deltas(prepare(seen)).forEachRemaining(messages::add);
-            messages.addAll(protocol().refusedHere.noticesFor(seen));
-            return messages;
-        });
+        protocol().replies.deltas(prepare(seen)).forEachRemaining(messages::add);
+        messages.addAll(protocol().refusedHere.noticesFor(seen));
+        return messages;
     }
 
     @Override

@@ -2,10 +2,13 @@
 package org.crdt4j.replica;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -201,8 +204,51 @@ public final class ReplicaLog {
      * @throws CrdtException if it is damaged, has anything but changes of the application's objects, or needs events that are not here
      */
     public List<byte[]> receiveWhole(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {
+        return receiveWhole(messages, mayWrite, accepted -> {});
+    }
+
+    /**
+     * Like the other form, and passes on what is new before any other thread can see it.
+     *
+     * @param log gets the messages that are returned, unless there are none; called under the lock
+     */
+    public List<byte[]> receiveWhole(List<byte[]> messages, Predicate<ReplicaId> mayWrite, Consumer<List<byte[]>> log) {
         Objects.requireNonNull(mayWrite, "mayWrite");
-        return lock.changing(() -> receive(checked(messages, mayWrite)), true);
+        return lock.changing(
+                () -> {
+                    List<byte[]> accepted = receive(checked(messages, mayWrite));
+                    if (!accepted.isEmpty()) {
+                        log.accept(accepted);
+                    }
+                    return accepted;
+                },
+                true);
+    }
+
+    /** Returns the last event of each origin in an upload. Takes no lock, and decodes no content. */
+    public VersionVector lastEventsIn(List<byte[]> upload) {
+        Map<ReplicaId, Long> last = new HashMap<>();
+        for (byte[] bytes : upload) {
+            UploadCheck.checkPlain(bytes);
+            PushJoin.pushesIn(decode(bytes)).forEach(push -> last.merge(push.origin(), push.last(), Math::max));
+        }
+        return VersionVector.copyOf(last);
+    }
+
+    /**
+     * What a client lacks.
+     *
+     * @param version exactly the events that the client has of this replica once it has received the messages
+     */
+    @InternalApi
+    public record Download(List<byte[]> messages, VersionVector version) {}
+
+    /** Returns {@link Replica#deltasSince} and the version of the same moment. */
+    public Download download(VersionVector seen) {
+        return lock.changing(() -> {
+            List<byte[]> messages = seen.covers(state.version()) ? List.of() : replica.deltasUnderLock(seen);
+            return new Download(messages, state.version());
+        });
     }
 
     private List<byte[]> checked(List<byte[]> messages, Predicate<ReplicaId> mayWrite) {

@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of open spaces, starts them and ends them. Thread-safe. */
 final class Engine {
+
+    /* Clients get a change as it was made while it is among these, and otherwise the object that it has changed. */
+    private static final int RECENT_EVENT_BYTES = 64 << 10;
 
     final Settings settings;
     final Store store;
@@ -34,12 +39,17 @@ final class Engine {
     final Upkeep upkeep;
     final Givers givers;
 
+    /** Null unless these spaces are a client. */
+    final @Nullable ClientHost remote;
+
+    volatile boolean servesClients;
+
     /* The handles through which listeners have subscribed, once for each listener. */
     private final Map<String, List<Space>> listening = new ConcurrentHashMap<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile Store.Subscription hints = () -> {};
 
-    Engine(Settings settings, Store store) {
+    Engine(Settings settings, Store store, ClientHost.@Nullable Remote server) {
         this.settings = settings;
         this.store = store;
         leases = new Leases(store, settings.lease());
@@ -54,12 +64,28 @@ final class Engine {
         archive = new Archive(new HistoryHost(this), settings.history());
         upkeep = new Upkeep(this);
         givers = new Givers(this);
+        remote = server == null ? null : new ClientHost(this, server);
     }
 
     void start() {
         threads.start("writer", writer);
         upkeep.start();
         hints = store.listen(new Hints());
+        if (remote != null) {
+            remote.client.start();
+        }
+    }
+
+    /** Returns the builder of the replica of a loaded space. */
+    ReplicaBuilder replica(String space) {
+        ReplicaBuilder builder = settings.replica(space, remote != null || servesClients ? RECENT_EVENT_BYTES : 0);
+        return remote == null ? builder : remote.configure(builder, space);
+    }
+
+    /** Returns the identity under which this process writes a space. */
+    ReplicaId identity(Tenure tenure, String space, int generation) {
+        ReplicaId leased = Tenure.identity(tenure.lease.identity(), space, generation);
+        return remote == null ? leased : remote.device.identity(space, leased.id());
     }
 
     private final class Residents implements Cache.Source<String, Resident> {
@@ -184,10 +210,12 @@ final class Engine {
         if (isClosed.getAndSet(true)) {
             return;
         }
+        CompletableFuture<Void> disconnected = disconnect();
         boolean wasInterrupted =
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isStored = false;
         try {
+            await(disconnected);
             await(allConfirmed()); // while spaces can still be replaced, as after a failover
             monitor.ignoreFailures(); // background work is refused from now on
             cache.refuseUses();
@@ -202,6 +230,10 @@ final class Engine {
         }
     }
 
+    private CompletableFuture<Void> disconnect() {
+        return remote == null ? CompletableFuture.completedFuture(null) : remote.client.close();
+    }
+
     /* Changes that were dropped earlier are reported to onLost only. */
     private CompletableFuture<Void> allConfirmed() {
         return CompletableFuture.allOf(cache.values().stream()
@@ -213,6 +245,7 @@ final class Engine {
     /** Stops at once, and leaves the lease to expire. */
     void abandon() {
         if (!isClosed.getAndSet(true)) {
+            var unused = disconnect();
             stop(false);
         }
     }

@@ -19,6 +19,9 @@ public final class LostChangesException extends RuntimeException {
         /** The space was deleted. */
         DELETED,
 
+        /** The user of a client may no longer read the space. */
+        REVOKED,
+
         /** The spaces were closed before the store confirmed the changes. */
         CLOSED
     }
@@ -42,6 +45,7 @@ public final class LostChangesException extends RuntimeException {
         return switch (reason) {
             case FENCED -> "this process has lost its identity";
             case DELETED -> "the space was deleted";
+            case REVOKED -> "the user may no longer read the space";
             case CLOSED -> "the store did not confirm them before the spaces were closed";
         };
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Milestones {
 
     private static final String MARK = "compaction";
+    private static final String CLIENTS = "clients";
     private static final String FORMAT = "1";
 
     /** A process that is further behind is left out. Only what cannot harm its changes is dropped after this time. */
@@ -39,6 +40,7 @@ final class Milestones {
     private final byte @Nullable [] stored;
     private final List<Milestone> known;
     private final long newest;
+    private final boolean hasClients;
 
     /** Reads them. Call it before the log is read, so that none is ahead of that. */
     Milestones(Store store, String space) {
@@ -47,6 +49,15 @@ final class Milestones {
         stored = store.mark(space, MARK);
         known = stored == null ? List.of() : parse(new String(stored, StandardCharsets.US_ASCII));
         newest = known.isEmpty() ? 0 : known.get(known.size() - 1).millis;
+        hasClients = !known.isEmpty() && store.mark(space, CLIENTS) != null;
+    }
+
+    /** Records that a client has a space. It may be offline for any time, so nothing counts as seen by all from now on. */
+    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
+    static void noteClients(Store store, String space, int generation) {
+        if (store.mark(space, CLIENTS) == null) {
+            store.mark(space, generation, CLIENTS, null, Map.of(CLIENTS, new byte[] {1}));
+        }
     }
 
     /* What cannot be read only puts compaction off. */
@@ -67,7 +78,8 @@ final class Milestones {
     /** Returns what is stable for a replica that has a whole log. Any identity may be that of a process which is cut off. */
     Stability stability(Reading whole) {
         long time = Math.max(newest, whole.lastMillis);
-        return Stability.of(before(time - ALL_MILLIS), before(time - ACTIVE_MILLIS), identity -> true)
+        VersionVector seenByAll = hasClients ? VersionVector.empty() : before(time - ALL_MILLIS);
+        return Stability.of(seenByAll, before(time - ACTIVE_MILLIS), identity -> true)
                 .ofCurrentReplicas();
     }
 

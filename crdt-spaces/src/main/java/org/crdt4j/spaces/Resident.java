@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
@@ -20,6 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A space in memory, under one lease and in one generation: its replica, how far that reflects the log, and what the log lacks. Thread-safe. */
 final class Resident extends Cached {
+
+    /**
+     * A client is deleting the space from its device.
+     *
+     * @param isReported whether the application hears of a loss
+     * @param hasLoss whether changes that the device has stored are lost
+     */
+    record Dropping(Reason reason, boolean isReported, boolean hasLoss) {}
 
     /* The monitor guards the head, the footprint and the tail. It is never held together with the lock of the replica. */
 
@@ -42,12 +51,16 @@ final class Resident extends Cached {
     private volatile boolean isBehind;
     private volatile boolean isSucceeded;
     private volatile @Nullable LostChangesException lost;
+    volatile @Nullable Dropping dropping;
+
+    /** Whether the store is known to have the mark of a space with clients. */
+    volatile boolean hasClients;
 
     Resident(Engine engine, String name) {
         super(engine.cache);
         this.engine = engine;
         this.name = name;
-        replica = engine.settings.replica(name).open();
+        replica = engine.replica(name).open();
         replica.listenerCalls().forPeersBy(engine.threads.listeners);
         unconfirmed = new Unconfirmed(replica, () -> engine.writer.request(this), engine.threads.receipts);
     }
@@ -72,16 +85,16 @@ final class Resident extends Cached {
             succeed(before, isWhole);
         }
         if (isWhole) { // a refused entry may have events of the identity, so the replica then keeps its random one
-            ReplicaId identity = Tenure.identity(mine.lease.identity(), name, generation());
+            ReplicaId identity = engine.identity(mine, name, generation());
             unconfirmed.setStored(identity, replica.version().get(identity));
             replica.succession().resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
         }
         expire();
     }
 
-    /** Removes what has expired, and records the age of the last changes. Not while changes are missing, which may have renewed it. */
+    /** Removes what has expired, and records the age of the last changes. Not while changes may be missing, as on a client: they may have renewed it. */
     void expire() {
-        if (!isBehind && !isStale()) {
+        if (!isBehind && !isStale() && engine.remote == null) {
             replica.expire();
         }
     }
@@ -122,9 +135,23 @@ final class Resident extends Cached {
 
     /** Applies and stores changes of other replicas. */
     void merge(List<byte[]> messages) {
-        unconfirmed.add(messages);
+        unconfirmed.add(null, messages);
         String unused = Replay.apply(replica, messages); // what is refused now is in the log for the next load
         measure();
+    }
+
+    /** Applies and stores what the server of a client has sent. Returns why some of it was not applied, or null. */
+    @Nullable
+    String receive(String author, List<byte[]> messages) {
+        unconfirmed.add(author, messages);
+        grow(Replay.size(messages));
+        return Replay.apply(replica, messages);
+    }
+
+    /** Applies and stores the upload of a client, or throws and changes nothing. */
+    void accept(String author, byte[] upload, Predicate<ReplicaId> mayWrite) {
+        grow(Replay.size(ReplicaLog.of(replica)
+                .receiveWhole(List.of(upload), mayWrite, accepted -> unconfirmed.add(author, accepted))));
     }
 
     /** Applies what the log has beyond the head. */
@@ -165,6 +192,9 @@ final class Resident extends Cached {
         unconfirmed.take(event);
         /* a change that is too large for a message has been folded */
         grow(event.isWhole() ? Replay.size(List.of(event.message())) : unconfirmed.bytes());
+        if (engine.remote != null) {
+            engine.remote.client.edited(name);
+        }
     }
 
     private synchronized void grow(long messageBytes) {
@@ -206,11 +236,11 @@ final class Resident extends Cached {
         }
     }
 
-    /** Records that a batch is the last entry of a log with this head. */
+    /** Records that a batch is the end of a log with this head. */
     void stored(Unconfirmed.Batch batch, long bytes, Head after) {
         boolean follows;
         synchronized (this) {
-            follows = after.position() == head.position() + 1; // no other process wrote in between
+            follows = after.position() == head.position() + batch.runs().size(); // no other process wrote in between
             if (follows) {
                 head = after;
                 tail.addRow(bytes);
@@ -247,7 +277,12 @@ final class Resident extends Cached {
     }
 
     private synchronized void account() {
-        resize(footprint.heap(unconfirmed.bytes()));
+        resize(heap());
+    }
+
+    /** Returns an upper bound for its heap. */
+    synchronized long heap() {
+        return footprint.heap(unconfirmed.bytes());
     }
 
     Head head() {
@@ -269,9 +304,10 @@ final class Resident extends Cached {
 
     /** Ends its writing for good, and fails the futures of unconfirmed changes. Only the first reason counts. */
     LostChangesException end(Reason reason) {
+        Dropping drop = dropping;
         LostChangesException first;
         synchronized (this) {
-            first = lost == null ? new LostChangesException(name, reason, replica) : lost;
+            first = lost == null ? new LostChangesException(name, drop == null ? reason : drop.reason, replica) : lost;
             lost = first;
         }
         unconfirmed.fail(first);
@@ -303,7 +339,8 @@ final class Resident extends Cached {
     protected void close() {
         boolean hasLoss = (isStale() && !isConfirmed()) || !unconfirmed.isEmpty();
         replica.close();
-        if (hasLoss) {
+        Dropping drop = dropping;
+        if (drop == null ? hasLoss : drop.isReported && (hasLoss || drop.hasLoss)) {
             engine.monitor.lost(end(Reason.FENCED));
         }
     }

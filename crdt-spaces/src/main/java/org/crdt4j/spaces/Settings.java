@@ -31,9 +31,13 @@ record Settings(
 
     /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
     ReplicaBuilder replica(String space) {
+        return replica(space, 0); // other processes read the recent events from the log
+    }
+
+    ReplicaBuilder replica(String space, int recentEventBytes) {
         ReplicaBuilder builder =
                 Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
-        builder.recentEventBytes(0); // other processes read them from the log
+        builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
         return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));
     }

@@ -2,6 +2,7 @@
 package org.crdt4j.spaces;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -40,8 +41,10 @@ final class Snapshots {
         long bytes = whole.snapshotBytes;
         if (Tail.isWorthASnapshot(whole)) {
             List<byte[]> state = stateOf(space, whole, copy -> {
-                compact(copy, milestones.stability(whole));
-                milestones.add(whole, copy.version());
+                if (engine.remote == null) { // the log of a device says nothing about what others have seen
+                    compact(copy, milestones.stability(whole));
+                    milestones.add(whole, copy.version());
+                }
             });
             if (engine.archive.snapshot(engine.store, space, whole.head, Entries.pack(state))) {
                 engine.monitor.snapshots.increment();
@@ -91,9 +94,10 @@ final class Snapshots {
     private List<byte[]> stateOf(String space, Reading whole, Consumer<Replica> compaction) {
         List<byte[]> state = new ArrayList<>();
         VersionVector version;
-        /* The copy lives for a moment only, so it could never wait out a retention. */
+        /* The copy lives for a moment only, so it could never wait out a retention. A client has to tell its server of removals. */
+        Duration retention = engine.remote == null ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
         try (Replica copy =
-                engine.settings.replica(space).retention(Duration.ZERO).open()) {
+                engine.settings.replica(space).retention(retention).open()) {
             fill(copy, space, whole);
             compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects

@@ -22,6 +22,7 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
 import org.crdt4j.spaces.history.SpaceHistory;
+import org.crdt4j.spaces.sync.SpaceSync;
 
 /**
  * A named group of objects, with the handles of a {@link Replica}. A change is made in memory and returns at once. It is stored a moment
@@ -149,6 +150,24 @@ public final class Space extends RoutedObjects {
         return engine.archive.of(name);
     }
 
+    /**
+     * {@return the status of this space at a client, and who else is in it} The space is synchronised from now on.
+     *
+     * @throws IllegalStateException unless the spaces have a {@linkplain SpacesBuilder#server server}
+     */
+    public SpaceSync sync() {
+        if (engine.remote == null) {
+            throw new IllegalStateException("only a client synchronises: open the spaces with server(...)");
+        }
+        return engine.remote.client.sync(name);
+    }
+
+    private void checkNoClient(String advice) {
+        if (engine.remote != null) {
+            throw new IllegalStateException("a client cannot " + advice);
+        }
+    }
+
     /** {@return what the replica of this space has counted since it was loaded} */
     public ReplicaStats stats() {
         return with(ANY_OBJECT, Replica::stats);
@@ -190,6 +209,7 @@ public final class Space extends RoutedObjects {
      */
     public void importFrom(Path file) {
         Objects.requireNonNull(file, "file");
+        checkNoClient("import, since it writes only as itself: import at the server");
         Caller.checkOutside("importing");
         Transfer.merge(engine, name, file);
     }
@@ -199,12 +219,16 @@ public final class Space extends RoutedObjects {
      * others have not yet stored are {@linkplain SpacesBuilder#onLost lost}.
      */
     public void delete() {
+        checkNoClient("delete a space: do that at the server, or take it from this device with sync().leave()");
         engine.await(confirm(() -> {}).exceptionally(lost -> null));
         engine.reader.reach(name, engine.openStore().delete(name));
     }
 
     @Override
     protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
+        if (engine.remote != null) {
+            engine.remote.client.use(name);
+        }
         return Caller.use(engine, name, resident -> use.apply(resident.replica));
     }
 

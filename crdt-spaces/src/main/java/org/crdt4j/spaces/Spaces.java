@@ -84,6 +84,13 @@ public final class Spaces implements AutoCloseable {
         return limit;
     }
 
+    /** Lets a client that is offline try to connect now, for example because the device has found a network. Otherwise it does nothing. */
+    public void reconnect() {
+        if (engine.remote != null) {
+            engine.remote.client.reconnect();
+        }
+    }
+
     /** {@return the figures for metrics and health checks} */
     public SpacesStats stats() {
         return engine.stats();

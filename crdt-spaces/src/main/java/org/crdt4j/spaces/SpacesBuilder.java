@@ -2,16 +2,19 @@
 package org.crdt4j.spaces;
 
 import java.lang.System.Logger.Level;
+import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,7 @@ public final class SpacesBuilder {
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
     private @Nullable Store store;
+    private ClientHost.@Nullable Remote server;
     private Codec codec = Codec.standard();
     private long memory = Runtime.getRuntime().maxMemory() / 4;
     private Duration idle = Duration.ofMinutes(5);
@@ -43,6 +47,25 @@ public final class SpacesBuilder {
      */
     public SpacesBuilder store(Store newStore) {
         store = Objects.requireNonNull(newStore, "store");
+        return this;
+    }
+
+    /**
+     * Makes these spaces a client. Each space that is used is synchronised with a {@link SpaceEndpoint}, and works offline in between. The
+     * store is that of one device and one user, such as {@code JdbcStore.file(path)}, and has been a client's from its start.
+     *
+     * @param address of the endpoint, such as {@code wss://example.com/spaces}
+     * @param tokens returns a valid token for the server's {@link org.crdt4j.spaces.sync.Authenticator}. It is asked for each connection, and
+     *     when the server no longer accepts the last token. It may block; if it throws, it is asked again later
+     */
+    public SpacesBuilder server(URI address, Supplier<String> tokens) {
+        return server(ClientNetwork.webSocket(address), tokens);
+    }
+
+    /** Like {@link #server(URI, Supplier)}, with a network of your choice. */
+    public SpacesBuilder server(ClientNetwork network, Supplier<String> tokens) {
+        server = new ClientHost.Remote(
+                Objects.requireNonNull(network, "network"), Objects.requireNonNull(tokens, "tokens"));
         return this;
     }
 
@@ -148,7 +171,7 @@ public final class SpacesBuilder {
     }
 
     /* a decade stands for no limit, and still fits into nanoseconds */
-    private static Duration positive(Duration time, String what) {
+    static Duration positive(Duration time, String what) {
         if (Objects.requireNonNull(time, what).compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException(what + " must be a millisecond or more, not " + time);
         }
@@ -170,7 +193,7 @@ public final class SpacesBuilder {
                 name, memory, idle, lease, poll, patience, onLost, history, codec, List.copyOf(configurations));
         Engine engine = null;
         try {
-            engine = new Engine(settings, given);
+            engine = new Engine(settings, given, server);
             engine.start();
             return new Spaces(engine);
         } catch (RuntimeException | Error failure) {

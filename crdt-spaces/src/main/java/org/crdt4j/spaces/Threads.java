@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class Threads {
 
     private static final int READERS = 4;
+    private static final int SESSIONS = 8;
 
     /* so that upkeep which waits for the lock of a space does not hold up polling and unloading */
     private static final int TIMERS = 2;
@@ -31,6 +32,8 @@ final class Threads {
     final Executor receipts = task -> execute(receiptPool, task);
     final ExecutorService readers = workers("reader", READERS);
     final ExecutorService snapshots = workers("snapshots", 1);
+    final ExecutorService sessions = workers("sessions", SESSIONS);
+    final ExecutorService client = workers("client", 1);
     final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
 
@@ -85,6 +88,8 @@ final class Threads {
         timer.shutdown();
         readers.shutdown();
         snapshots.shutdown();
+        sessions.shutdown();
+        client.shutdown();
         listenerPool.shutdown();
         receiptPool.shutdown();
     }

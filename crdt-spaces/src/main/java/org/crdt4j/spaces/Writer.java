@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.ReplicaLog;
@@ -130,10 +131,7 @@ final class Writer implements Runnable {
             } else if (batch != null && !names.add(resident.name)) {
                 request(resident); // the other one has ended meanwhile
             } else if (batch != null) {
-                List<byte[]> joined = ReplicaLog.of(resident.replica).join(batch.messages());
-                flights.add(new Flight(resident, batch, Replay.size(joined)));
-                Store.Change change = new Store.Change(engine.settings.name(), Entries.pack(joined));
-                appends.add(new Store.Append(resident.name, resident.generation(), List.of(change)));
+                appends.add(pack(resident, batch, flights));
             }
         }
         Tenure distrusted = suspect();
@@ -157,6 +155,21 @@ final class Writer implements Runnable {
             taken.forEach(this::replace); // one that is still being loaded is not in the cache
         }
         forget(distrusted);
+    }
+
+    private Store.Append pack(Resident resident, Unconfirmed.Batch batch, List<Flight> flights) {
+        List<Store.Change> changes = new ArrayList<>(1);
+        long bytes = 0;
+        for (Unconfirmed.Run run : batch.runs()) {
+            List<byte[]> joined = ReplicaLog.of(resident.replica).join(run.messages());
+            bytes += Replay.size(joined);
+            String author = Objects.requireNonNullElse(run.author(), engine.settings.name());
+            changes.add(new Store.Change(author, Entries.pack(joined)));
+        }
+        flights.add(new Flight(resident, batch, bytes));
+        Map<String, byte[]> marks =
+                engine.remote == null ? Map.of() : engine.remote.client.marks(resident.name, resident.generation());
+        return new Store.Append(resident.name, resident.generation(), changes, marks);
     }
 
     private void landed(List<Flight> flights, Map<String, Store.Head> heads) {

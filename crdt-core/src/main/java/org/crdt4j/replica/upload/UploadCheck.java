@@ -66,8 +66,8 @@ public final class UploadCheck {
         return accepted.isEmpty() ? List.of() : List.of(Uploads.message(accepted, state.codec()));
     }
 
-    /* the size of an upload has to limit what it costs */
-    private static void checkPlain(byte[] bytes) {
+    /** Refuses a compressed message: the size of an upload has to limit what it costs. */
+    public static void checkPlain(byte[] bytes) {
         if (bytes.length == 0 || bytes[0] != Codec.FORMAT_VERSION) {
             throw WireInput.corrupt("an upload that is compressed, or of another format");
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,12 +31,19 @@ public final class Unconfirmed {
      * What the log lacks.
      *
      * @param number the number of the last change, for {@link #confirm}
-     * @param messages the messages, in the order in which they are to be applied
+     * @param runs in the order in which they are to be applied
      */
-    public record Batch(long number, List<byte[]> messages) {}
+    public record Batch(long number, List<Run> runs) {}
+
+    /**
+     * Consecutive messages of one author.
+     *
+     * @param author null for this process
+     */
+    public record Run(@Nullable String author, List<byte[]> messages) {}
 
     /* The origin is null for changes of other replicas, which are never folded. */
-    private record Change(long number, @Nullable ReplicaId origin, long last, List<byte[]> messages) {}
+    private record Change(long number, @Nullable ReplicaId origin, long last, Run run) {}
 
     private final Replica replica;
     private final Runnable changed;
@@ -87,7 +95,7 @@ public final class Unconfirmed {
                 return;
             }
             own(event.origin());
-            if (!event.isWhole() || hasMissed() || add(event.origin(), event.last(), List.of(event.message()))) {
+            if (!event.isWhole() || hasMissed() || add(event.origin(), event.last(), new Run(null, List.of(event.message())))) {
                 fold();
             }
         } finally {
@@ -97,15 +105,15 @@ public final class Unconfirmed {
     }
 
     /** Adds changes of other replicas. Call it before the replica gets them, so that they precede the events that build on them. */
-    public void add(List<byte[]> messages) {
-        add(null, 0, List.copyOf(messages));
+    public void add(@Nullable String author, List<byte[]> messages) {
+        add(null, 0, new Run(author, List.copyOf(messages)));
         changed.run();
     }
 
     /* returns whether it is time to fold */
-    private synchronized boolean add(@Nullable ReplicaId origin, long last, List<byte[]> messages) {
-        changes.add(new Change(++numbers, origin, last, messages));
-        bytes += Replay.size(messages);
+    private synchronized boolean add(@Nullable ReplicaId origin, long last, Run run) {
+        changes.add(new Change(++numbers, origin, last, run));
+        bytes += Replay.size(run.messages);
         return bytes > foldAt;
     }
 
@@ -144,7 +152,7 @@ public final class Unconfirmed {
         List<byte[]> messages = replica.deltasSince(inLog(version));
         synchronized (this) {
             changes.removeIf(change -> change.origin != null);
-            add(identity, version.get(identity), messages);
+            add(identity, version.get(identity), new Run(null, messages));
             recount();
             foldAt = FOLD_BYTES + 2 * bytes;
         }
@@ -167,7 +175,7 @@ public final class Unconfirmed {
     private void recount() {
         bytes = 0;
         for (Change change : changes) {
-            bytes += Replay.size(change.messages);
+            bytes += Replay.size(change.run.messages);
         }
     }
 
@@ -176,9 +184,14 @@ public final class Unconfirmed {
         if (changes.isEmpty()) {
             return null;
         }
-        List<byte[]> messages = new ArrayList<>(changes.size());
-        changes.forEach(change -> messages.addAll(change.messages));
-        return new Batch(numbers, messages);
+        List<Run> runs = new ArrayList<>(1);
+        for (Change change : changes) {
+            if (runs.isEmpty() || !Objects.equals(runs.get(runs.size() - 1).author, change.run.author)) {
+                runs.add(new Run(change.run.author, new ArrayList<>()));
+            }
+            runs.get(runs.size() - 1).messages.addAll(change.run.messages);
+        }
+        return new Batch(numbers, runs);
     }
 
     /** Records that the log has a batch. */

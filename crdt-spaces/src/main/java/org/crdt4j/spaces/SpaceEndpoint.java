@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.security.Principal;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.crdt4j.spaces.server.Hub;
+import org.crdt4j.spaces.server.Rules;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.Authenticator;
+
+/**
+ * Serves spaces to {@linkplain SpacesBuilder#server clients}. Give it to the embedded server or to a {@link
+ * org.crdt4j.spaces.servlet.SocketServlet}. Any number of servers may serve the same store.
+ *
+ * <pre>{@code
+ * SpaceEndpoint endpoint = SpaceEndpoint.builder(
+ *                 spaces,
+ *                 (token, handshake) -> logins.userOf(token),
+ *                 (user, space) -> space.equals("user/" + user) ? Access.WRITE : Access.NONE)
+ *         .build();
+ * }</pre>
+ *
+ * <p>Thread-safe.
+ */
+public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
+
+    private final Hub hub;
+
+    private SpaceEndpoint(Hub hub) {
+        this.hub = hub;
+    }
+
+    /**
+     * Returns a builder.
+     *
+     * @param users tells who is at a client
+     * @param access says what a user may do with the space of a name. It is asked for each request and each answer, from several threads, so
+     *     keep it fast. If it throws, the client tries again later
+     * @param <U> a {@code String} or a {@link Principal}; for another class, set {@link Builder#userName}
+     */
+    public static <U> Builder<U> builder(
+            Spaces spaces, Authenticator<U> users, BiFunction<? super U, String, Access> access) {
+        return new Builder<>(spaces.engine, users, access);
+    }
+
+    @Override
+    public SocketSession open(Handshake handshake, SocketConnection connection) {
+        return hub.open(handshake, connection);
+    }
+
+    @Override
+    public void tick() {
+        hub.tick();
+    }
+
+    /**
+     * Lets the clients of all servers learn at once that access to a space was granted or revoked. A revoked user gets nothing more even
+     * without this call, but keeps the space until its next change or {@linkplain Builder#recheckEvery check}.
+     */
+    public void accessChanged(String space) {
+        hub.accessChanged(Store.checkName(space));
+    }
+
+    /** Checks the tokens and the access of all clients of this server again, for example after a logout. */
+    public void accessChanged() {
+        hub.accessChanged();
+    }
+
+    /** {@return the number of open connections} */
+    public int connections() {
+        return hub.connections();
+    }
+
+    /** Closes all connections. The spaces stay open. */
+    @Override
+    public void close() {
+        hub.close();
+    }
+
+    /**
+     * Builds a {@link SpaceEndpoint}. The default limits are above what real clients need.
+     *
+     * @param <U> the application's class for a user
+     */
+    public static final class Builder<U> {
+
+        private static final int LEAST_BYTES = 64 << 10;
+        private static final long MOST_BYTES = 1L << 50;
+
+        private final Engine engine;
+        private final Authenticator<U> users;
+        private final BiFunction<? super U, String, Access> access;
+        private Function<? super U, String> names = Builder::nameOf;
+        private InstantSource clock = InstantSource.system();
+        private Duration recheck = Duration.ofMinutes(1);
+        private int maxMessageBytes = 16 << 20;
+        private long bytesPerSecond = 8 << 20;
+        private int maxSpaces = 20_000;
+        private long maxWaitingBytes = 16 << 20;
+        private long maxSpaceBytes;
+
+        private Builder(Engine engine, Authenticator<U> users, BiFunction<? super U, String, Access> access) {
+            if (engine.remote != null) {
+                throw new IllegalArgumentException("these spaces are a client, so they cannot serve others");
+            }
+            this.engine = engine;
+            this.users = Objects.requireNonNull(users, "users");
+            this.access = Objects.requireNonNull(access, "access");
+            maxSpaceBytes = engine.settings.memory();
+        }
+
+        /* not toString(), which may have secrets */
+        private static String nameOf(Object user) {
+            if (user instanceof Principal principal) {
+                return principal.getName();
+            } else if (user instanceof String name) {
+                return name;
+            }
+            throw new IllegalStateException("the name of a " + user.getClass().getName() + " is unknown: set userName(...)");
+        }
+
+        /** Sets the name under which a user appears in the history and to other users; 1 to 200 characters. */
+        public Builder<U> userName(Function<? super U, String> name) {
+            names = Objects.requireNonNull(name, "name");
+            return this;
+        }
+
+        /** Sets how often the token and the access of each client are checked without a cause; every minute by default. */
+        public Builder<U> recheckEvery(Duration interval) {
+            recheck = SpacesBuilder.positive(interval, "recheckEvery");
+            return this;
+        }
+
+        /** Sets the size of a message, 16 MiB by default. Clients divide larger uploads, except for one value or one operation-based object. */
+        public Builder<U> maxMessageBytes(int bytes) {
+            maxMessageBytes = (int) checked(bytes, "maxMessageBytes");
+            return this;
+        }
+
+        /** Sets the rate of a connection, in both directions together; 8 MiB by default. A faster client has to wait for its answers. */
+        public Builder<U> bytesPerSecond(long bytes) {
+            bytesPerSecond = checked(bytes, "bytesPerSecond");
+            return this;
+        }
+
+        /** Sets how many spaces a connection may synchronise, 20,000 by default. Further ones stay offline. */
+        public Builder<U> maxSpaces(int spaces) {
+            maxSpaces = Spaces.checkLimit(spaces);
+            return this;
+        }
+
+        /** Sets the size of the answers that may wait for one connection, 16 MiB by default. A single answer may be larger. */
+        public Builder<U> maxWaitingBytes(long bytes) {
+            maxWaitingBytes = checked(bytes, "maxWaitingBytes");
+            return this;
+        }
+
+        /** Sets the heap of a space beyond which it takes no changes of clients; by default the {@linkplain SpacesBuilder#memory memory} of all. */
+        public Builder<U> maxSpaceBytes(long bytes) {
+            maxSpaceBytes = checked(bytes, "maxSpaceBytes");
+            return this;
+        }
+
+        /** Sets the time that clients are told, for a test that also sets the time of the replicas. */
+        public Builder<U> clock(InstantSource newClock) {
+            clock = Objects.requireNonNull(newClock, "clock");
+            return this;
+        }
+
+        private static long checked(long bytes, String what) {
+            if (bytes < LEAST_BYTES) {
+                throw new IllegalArgumentException(what + " must be " + LEAST_BYTES + " or more, not " + bytes);
+            }
+            return Math.min(bytes, MOST_BYTES);
+        }
+
+        private static long ticks(Duration time) {
+            return Math.max(1, time.toMillis() * Rules.TICKS_A_SECOND / 1_000);
+        }
+
+        /**
+         * Creates the endpoint.
+         *
+         * @throws org.crdt4j.spaces.store.StoreException if the store does not answer
+         */
+        public SpaceEndpoint build() {
+            Function<? super U, String> name = names;
+            Rules rules = new Rules(
+                    (token, handshake) -> users.authenticate(token, handshake)
+                            .map(user -> new Rules.User(
+                                    Store.checkName(name.apply(user)), space -> access.apply(user, space))),
+                    clock,
+                    ticks(engine.settings.poll()),
+                    ticks(recheck),
+                    maxMessageBytes,
+                    bytesPerSecond,
+                    maxSpaces,
+                    maxWaitingBytes,
+                    Math.max(maxWaitingBytes, engine.settings.memory() / 2),
+                    maxSpaceBytes);
+            engine.servesClients = true;
+            return new SpaceEndpoint(new Hub(new ServerHost(engine), rules));
+        }
+    }
+}

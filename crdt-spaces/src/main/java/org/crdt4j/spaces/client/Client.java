@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.sync.SpaceSync;
+import org.crdt4j.spaces.sync.SyncStatus;
+
+/** Synchronises the spaces that an application uses with a server. Thread-safe. */
+public final class Client {
+
+    static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+    private static final String CLOSED = "the spaces are closed";
+
+    final DeviceSpaces spaces;
+    final Device device;
+    final Executor callbacks;
+    final Connection connection;
+    final Tracks tracks = new Tracks(this);
+    final Rounds rounds = new Rounds(this);
+    final Presences presences = new Presences(this);
+    private final ClientNetwork network;
+    private final Executor thread;
+
+    /* guarded by this: no step is posted after the last one */
+    private boolean isClosed;
+
+    /**
+     * Creates a client, which does nothing until it is started.
+     *
+     * @param thread runs one task at a time, in order
+     * @param callbacks runs code of the application
+     */
+    public Client(
+            DeviceSpaces spaces,
+            Device device,
+            ClientNetwork network,
+            Supplier<String> tokens,
+            Executor thread,
+            Executor callbacks) {
+        this.spaces = spaces;
+        this.device = device;
+        this.network = network;
+        this.thread = thread;
+        this.callbacks = callbacks;
+        connection = new Connection(this, network, tokens);
+    }
+
+    /** Reads the cursors, and begins to connect. */
+    public void start() {
+        tracks.load();
+        reconnect();
+    }
+
+    /** Connects now if the client is offline. */
+    public void reconnect() {
+        post(connection::open);
+    }
+
+    /** Synchronises a space from now on. */
+    public void use(String space) {
+        Track unused = track(space);
+    }
+
+    Track track(String space) {
+        Track known = tracks.byName.get(space);
+        if (known != null && !known.isLeft) {
+            return known;
+        }
+        Track track = tracks.byName.computeIfAbsent(space, this::newTrack);
+        track.isLeft = false;
+        post(() -> rounds.consider(track));
+        return track;
+    }
+
+    Track newTrack(String space) {
+        String offline = connection.offline();
+        SyncStatus.State state = offline == null ? SyncStatus.State.RECEIVING : SyncStatus.State.OFFLINE;
+        return new Track(space, callbacks, new SyncStatus(state, false, 0, 0, offline == null ? "" : offline));
+    }
+
+    /** Takes the news that a space has a local change. */
+    public void edited(String space) {
+        Track track = track(space);
+        track.edited();
+        if (track.isEditPosted.compareAndSet(false, true)) {
+            post(() -> {
+                track.isEditPosted.set(false);
+                rounds.consider(track);
+            });
+        }
+    }
+
+    /** Returns the marks that go into each commit of a space. */
+    public Map<String, byte[]> marks(String space, int generation) {
+        Track track = tracks.byName.get(space);
+        Cursor cursor = track == null ? Cursor.NONE : track.cursor;
+        return (cursor.generation() == generation ? cursor : Cursor.NONE).toMarks();
+    }
+
+    /** Returns the synchronisation of a space. */
+    public SpaceSync sync(String space) {
+        use(space);
+        return new Handle(this, space);
+    }
+
+    void post(Runnable step) {
+        post(step, () -> {});
+    }
+
+    /** Runs a step on the client's thread, or the other one at once if the client is closed. */
+    void post(Runnable step, Runnable otherwise) {
+        synchronized (this) {
+            if (!isClosed) {
+                thread.execute(() -> run(step));
+                return;
+            }
+        }
+        otherwise.run();
+    }
+
+    /* What was not confirmed is asked again on the next connection. */
+    private void run(Runnable step) {
+        try {
+            step.run();
+            rounds.proceed();
+        } catch (RuntimeException | Error failure) {
+            LOGGER.log(Level.WARNING, "the client connects again after a failure", failure);
+            connection.fail(failure.toString());
+        }
+    }
+
+    void after(Duration delay, Runnable step) {
+        network.schedule(delay, () -> post(step));
+    }
+
+    /** Runs a step on the client's thread, and waits for its result. */
+    <R> R call(String action, Supplier<R> step) {
+        spaces.checkMayWait(action);
+        CompletableFuture<R> result = new CompletableFuture<>();
+        post(
+                () -> result.completeAsync(step, Runnable::run),
+                () -> result.completeExceptionally(new IllegalStateException(CLOSED + ": open them again")));
+        try {
+            return result.join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+    }
+
+    /** Completes a future when the server has the changes that the device has stored, unless it has dropped the space since a count. */
+    void await(Track track, int drops, CompletableFuture<Void> future) {
+        post(
+                () -> {
+                    if (track.drops != drops) {
+                        track.fail(future, track.dropReason);
+                        return;
+                    }
+                    track.waiting.removeIf(CompletableFuture::isDone); // cancelled, or out of time
+                    track.waiting.add(future);
+                    track.refusal = null; // its cause may be gone
+                    track.isOutdated = true;
+                    rounds.consider(track);
+                },
+                () -> track.fail(future, CLOSED));
+    }
+
+    void connected() {
+        rounds.connected();
+        presences.connected();
+    }
+
+    void disconnected() {
+        rounds.disconnected();
+        presences.disconnected();
+    }
+
+    void handle(Frame frame) {
+        if (frame instanceof Frame.Peer peer) {
+            presences.take(peer);
+        } else {
+            rounds.handle(frame);
+        }
+    }
+
+    /** Disconnects, and returns a future that completes when the client no longer uses the spaces. Unsent changes wait for the next start. */
+    public synchronized CompletableFuture<Void> close() {
+        if (isClosed) {
+            return CompletableFuture.completedFuture(null);
+        }
+        isClosed = true;
+        return CompletableFuture.runAsync(
+                () -> {
+                    connection.close(CLOSED);
+                    tracks.byName.values().forEach(track -> track.fail(CLOSED));
+                    try {
+                        tracks.save();
+                    } catch (RuntimeException failure) { // the next start asks the server about more spaces
+                        LOGGER.log(Level.DEBUG, "the cursors cannot be saved", failure);
+                    }
+                },
+                thread);
+    }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a client connected and logged in. It belongs to the client's thread. */
+final class Connection {
+
+    private static final int MAX_FRAME_BYTES = 16 << 20;
+    private static final int NORMAL = 1000;
+    private static final long FIRST_PAUSE_MILLIS = 200;
+    private static final long LONGEST_PAUSE_MILLIS = 30_000;
+
+    /* The server sends something in each beat. */
+    private static final Duration BEAT = Duration.ofSeconds(15);
+    private static final int SILENT_BEATS = 4;
+
+    private final Client client;
+    private final ClientNetwork network;
+    private final Supplier<String> tokens;
+    private @Nullable Attempt current;
+    private int failures;
+    private int maxMessageBytes;
+
+    /** Why there is no connection; null if there is one. */
+    private volatile @Nullable String offline = "the client is connecting";
+
+    Connection(Client client, ClientNetwork network, Supplier<String> tokens) {
+        this.client = client;
+        this.network = network;
+        this.tokens = tokens;
+    }
+
+    @Nullable
+    String offline() {
+        return offline;
+    }
+
+    int maxMessageBytes() {
+        return maxMessageBytes;
+    }
+
+    /** Returns a pause that doubles with each failure. It is spread, so that the clients of a server that restarts do not come at once. */
+    static Duration pause(int failures) {
+        long most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures, Short.SIZE));
+        return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most / 2, most + 1));
+    }
+
+    /** Connects now, unless there is a connection or an attempt. */
+    void open() {
+        if (current == null) {
+            Attempt attempt = new Attempt();
+            current = attempt;
+            attempt.withToken(attempt::dial);
+            client.after(BEAT, attempt::beat);
+        }
+    }
+
+    void send(Frame frame) {
+        if (current != null && current.socket != null) {
+            current.socket.send(Frames.encode(frame));
+        }
+    }
+
+    /** Ends the connection or the attempt, and tries again after a pause. */
+    void fail(String reason) {
+        if (current == null) {
+            return;
+        }
+        Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason);
+        close(reason);
+        int count = ++failures;
+        client.after(pause(count - 1), () -> {
+            if (failures == count) {
+                open();
+            }
+        });
+    }
+
+    void close(String reason) {
+        if (current != null && current.socket != null) {
+            current.socket.close(NORMAL, "");
+        }
+        current = null;
+        offline = reason;
+        client.disconnected();
+    }
+
+    private static String describe(Throwable failure) {
+        return String.valueOf(
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
+    }
+
+    private final class Attempt implements SocketSession {
+
+        @Nullable
+        SocketConnection socket;
+
+        private int silentBeats;
+
+        /* runs a step on the client's thread, unless this attempt is over by then */
+        private void post(Runnable step) {
+            client.post(() -> {
+                if (current == this) {
+                    step.run();
+                }
+            });
+        }
+
+        /* The application may take long for a token. */
+        void withToken(Consumer<String> step) {
+            var unused = CompletableFuture.supplyAsync(this::token, client.callbacks)
+                    .whenComplete((token, failure) -> post(
+                            failure == null
+                                    ? () -> step.accept(token)
+                                    : () -> fail("there is no token: " + describe(failure))));
+        }
+
+        private String token() {
+            String token = Objects.requireNonNull(tokens.get(), "the supplier has returned null");
+            if (token.getBytes(StandardCharsets.UTF_8).length > Frame.MAX_TOKEN_BYTES) {
+                throw new IllegalArgumentException("a token may have " + Frame.MAX_TOKEN_BYTES + " bytes");
+            }
+            return token;
+        }
+
+        void dial(String token) {
+            var unused = network.connect(token, this).whenComplete((opened, failure) -> {
+                if (failure != null) {
+                    post(() -> fail("the server cannot be reached: " + describe(failure)));
+                } else {
+                    client.post(() -> greet(opened, token), () -> opened.close(NORMAL, ""));
+                }
+            });
+        }
+
+        private void greet(SocketConnection opened, String token) {
+            if (current == this) {
+                socket = opened;
+                send(new Frame.Hello(Frame.VERSION, client.device.key(), token));
+            } else {
+                opened.close(NORMAL, "");
+            }
+        }
+
+        void beat() {
+            if (current != this) {
+                return;
+            } else if (++silentBeats > SILENT_BEATS || client.rounds.isStuck()) {
+                fail("the server does not answer");
+                return;
+            } else if (offline == null) {
+                failures = 0; // not earlier, or a server that fails at each request would get no rest
+            }
+            client.after(BEAT, this::beat);
+        }
+
+        @Override
+        public int maxMessageBytes() {
+            return MAX_FRAME_BYTES;
+        }
+
+        @Override
+        public void receive(byte[] message) {
+            post(() -> {
+                silentBeats = 0;
+                handle(Frames.decode(message));
+            });
+        }
+
+        private void handle(Frame frame) {
+            if (frame instanceof Frame.Bye bye) {
+                fail(PrintableText.escape(bye.reason()));
+            } else if (frame instanceof Frame.Welcome welcome && offline != null) {
+                client.device.setTime(welcome.millis());
+                maxMessageBytes = welcome.maxMessageBytes();
+                offline = null;
+                client.connected();
+            } else if (offline != null) {
+                fail("the server does not speak the protocol of spaces");
+            } else if (frame instanceof Frame.Time time) {
+                client.device.setTime(time.millis());
+            } else if (frame instanceof Frame.Renew) {
+                withToken(token -> send(new Frame.Token(token)));
+            } else {
+                client.handle(frame);
+            }
+        }
+
+        @Override
+        public void closed() {
+            post(() -> fail("the connection was closed"));
+        }
+    }
+}

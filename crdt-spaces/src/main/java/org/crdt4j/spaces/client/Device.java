@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.spaces.protocol.DeviceKey;
+import org.crdt4j.spaces.protocol.Input;
+import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.store.Store;
+
+/** The key of a client, and its time, which is that of the server as far as it is known. Thread-safe. */
+public final class Device implements InstantSource {
+
+    private static final String BEHIND = "clock";
+
+    /* A smaller difference may be the delay of the network. */
+    private static final long LEAST_MILLIS = 2_000;
+
+    private final Store store;
+    private final InstantSource clock;
+    private final DeviceKey key;
+    private final long run = new SecureRandom().nextLong();
+    private volatile long offset;
+    private long saved;
+
+    /** Reads the key from a store, or makes one. */
+    public Device(Store store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+        key = new DeviceKey(Secrets.of(store, "device", DeviceKey.BYTES));
+        byte[] behind = store.mark(Secrets.SPACE, BEHIND);
+        saved = behind == null ? 0 : new Input(behind).number();
+        offset = saved;
+    }
+
+    DeviceKey key() {
+        return key;
+    }
+
+    /** Returns the identity in a space that a number selects. The same number selects another one after a restart. */
+    public ReplicaId identity(String space, long number) {
+        return key.identity(space, number ^ run);
+    }
+
+    @Override
+    public Instant instant() {
+        return clock.instant().plusMillis(offset);
+    }
+
+    /* Only a clock that is behind is remembered. If it is set right meanwhile, writes are too late, which an upload corrects. */
+    @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
+    synchronized void setTime(long serverMillis) {
+        long difference = serverMillis - clock.millis();
+        offset = Math.abs(difference) < LEAST_MILLIS ? 0 : difference;
+        long behind = Math.max(0, offset);
+        if (Math.abs(behind - saved) >= LEAST_MILLIS) {
+            byte[] before = store.mark(Secrets.SPACE, BEHIND);
+            byte[] after = new Output().number(behind).toBytes();
+            store.mark(Secrets.SPACE, Secrets.generation(store), BEHIND, before, Map.of(BEHIND, after));
+            saved = behind;
+        }
+    }
+}

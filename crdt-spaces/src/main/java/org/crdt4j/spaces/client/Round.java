@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.VersionDiff;
+import org.jspecify.annotations.Nullable;
+
+/** One request for a space, from making the upload to storing the answer. It belongs to the client's thread. */
+final class Round {
+
+    private static final int PART_BYTES = 256 << 10;
+    private static final String READ_ONLY = "the user may only read the space";
+
+    final Track track;
+    private final Client client;
+
+    /* If the space is dropped meanwhile, the answer no longer fits. */
+    private int drops;
+    private byte[] part = {};
+    private boolean awaitsAnswer;
+    private Frame.@Nullable State state;
+    private final ByteArrayOutputStream changes = new ByteArrayOutputStream(0);
+
+    Round(Client client, Track track) {
+        this.client = client;
+        this.track = track;
+        drops = track.drops;
+    }
+
+    long uploadBytes() {
+        return part.length;
+    }
+
+    /** Sends a request if there is a reason, and ends otherwise. */
+    void begin() {
+        attempt(() -> {
+            VersionVector server = track.server;
+            if (server != null && track.parts.isEmpty() && track.refusal == null) {
+                plan(server);
+                drops = track.drops;
+            }
+            boolean needsVersion = track.server == null && track.hasUnsent() && !track.isDenied;
+            if (track.isOutdated || needsVersion || !track.parts.isEmpty() || !track.covered.isEmpty()) {
+                ask();
+            } else {
+                client.rounds.ended(this, false);
+            }
+        });
+    }
+
+    /* finds out what the server lacks */
+    private void plan(VersionVector server) {
+        long edits = track.edits.get();
+        track.covered.addAll(track.waiting);
+        track.waiting.clear();
+        boolean isAhead = client.spaces.use(track.space, loaded -> {
+            long position = loaded.head().position();
+            VersionVector version = loaded.replica().version();
+            if (track.mayWrite) {
+                int partBytes = Math.min(PART_BYTES, client.connection.maxMessageBytes() / 4);
+                track.parts.addAll(ReplicaLog.of(loaded.replica()).upload(server, partBytes, loaded::storedMessages));
+            } else if (client.tracks.hasUnconfirmed(track, version)) {
+                track.refuse(READ_ONLY);
+            } else if (!server.covers(version)) {
+                return true;
+            }
+            if (track.parts.isEmpty() && track.refusal == null) {
+                track.sentEdits = edits;
+                client.tracks.move(track, track.cursor.withSentUpTo(position));
+            }
+            return false;
+        });
+        if (isAhead) { // a reader could put anything in the place of what the server has lost
+            restart(DeviceSpaces.Cause.RESTORED, "the database of the server was restored");
+        }
+        track.uploadFrom = server;
+        track.doneBytes = 0;
+        track.totalBytes = track.parts.stream().mapToLong(each -> each.length).sum();
+        if (!track.parts.isEmpty() && server.isEmpty()) {
+            client.tracks.save(); // the generation, or a crash could bring these changes into the next one
+        }
+    }
+
+    private void ask() {
+        track.isOutdated = false;
+        part = track.parts.isEmpty() ? part : track.parts.element();
+        Receipt receipt = track.cursor.receipt();
+        client.spaces.use(track.space, loaded -> {
+            VersionDiff has = VersionDiff.between(receipt.version(), loaded.replica().version());
+            Frame.Sync sync = new Frame.Sync(
+                    track.space, track.server == null ? receipt : null, !track.covered.isEmpty(), has, part);
+            after(loaded.confirmation(), () -> send(sync));
+            return true;
+        });
+        client.rounds.publish(track);
+    }
+
+    private void send(Frame.Sync sync) {
+        int most = client.connection.maxMessageBytes();
+        if (part.length > most / 2 && Frames.encode(sync).length > most) {
+            track.refuse("a change of " + part.length + " bytes cannot be divided, and the server takes " + most);
+            track.isOutdated = true;
+            client.rounds.ended(this, true);
+        } else {
+            awaitsAnswer = true;
+            client.connection.send(sync);
+        }
+    }
+
+    void take(Frame.State answer) {
+        if (state != null) {
+            throw Rounds.outOfPlace();
+        }
+        state = answer;
+        take(answer.data());
+    }
+
+    void take(byte[] data) {
+        Frame.State answer = state;
+        if (!awaitsAnswer || answer == null || data.length > answer.totalBytes() - changes.size()) {
+            throw Rounds.outOfPlace();
+        }
+        changes.writeBytes(data);
+        awaitsAnswer = changes.size() < answer.totalBytes();
+        if (track.parts.isEmpty()) {
+            track.doneBytes = awaitsAnswer ? changes.size() : 0;
+            track.totalBytes = awaitsAnswer ? answer.totalBytes() : 0;
+        }
+        if (awaitsAnswer) {
+            client.rounds.publish(track);
+        } else {
+            attempt(() -> apply(answer));
+        }
+    }
+
+    private void apply(Frame.State answer) {
+        Cursor before = track.cursor;
+        VersionVector known = answer.keepsReceipt() ? before.receipt().version() : VersionVector.empty();
+        VersionVector server = answer.version().applyTo(known);
+        Receipt receipt = new Receipt(answer.generation(), known.join(server), answer.seal());
+        List<byte[]> messages = Frames.unpack(changes.toByteArray());
+        client.spaces.use(track.space, loaded -> {
+            /* first, so that it is in the commit of the changes */
+            client.tracks.move(track, new Cursor(loaded.head().generation(), receipt, Frame.NO_TAG, before.sentUpTo()));
+            String problem = messages.isEmpty() ? null : loaded.receive(messages);
+            if (!loaded.replica().version().covers(server)) {
+                throw new IllegalStateException(
+                        "the changes of the server cannot be applied" + (problem == null ? "" : ": " + problem));
+            }
+            after(loaded.confirmation(), () -> finish(answer, server));
+            return true;
+        });
+    }
+
+    private void finish(Frame.State answer, VersionVector server) {
+        boolean hasGoneBack = track.server != null && !server.covers(track.server);
+        boolean mayWrite = answer.verdict() != Frame.Verdict.READ_ONLY;
+        if (mayWrite != track.mayWrite || hasGoneBack) {
+            track.refusal = null;
+            track.dropUpload();
+        } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
+            track.dropUpload(); // the next one has the server's time
+        } else if (answer.verdict() == Frame.Verdict.TOO_EARLY || answer.verdict() == Frame.Verdict.REFUSED) {
+            track.refuse(PrintableText.escape(answer.reason()));
+        } else if (part.length > 0) {
+            partStored(server);
+        }
+        if (track.parts.isEmpty()) {
+            track.completeCovered();
+        }
+        track.wasTooEarly = answer.verdict() == Frame.Verdict.TOO_EARLY;
+        track.server = server;
+        track.mayWrite = mayWrite;
+        track.isDenied = false;
+        track.failures = 0;
+        client.tracks.move(track, track.cursor.withTag(answer.tag()));
+        client.rounds.ended(this, true);
+    }
+
+    private void partStored(VersionVector server) {
+        track.doneBytes += track.parts.remove().length;
+        if (track.parts.isEmpty() && server.equals(track.uploadFrom)) {
+            track.refuse("the server has not taken the changes"); // the next upload would be the same
+        }
+    }
+
+    void declined(Frame.Why why) {
+        if (!awaitsAnswer) {
+            throw Rounds.outOfPlace();
+        }
+        awaitsAnswer = false;
+        attempt(() -> {
+            track.startOver();
+            switch (why) {
+                case NO_ACCESS -> deny();
+                case DELETED -> restart(DeviceSpaces.Cause.DELETED, "it was deleted");
+                case RESTORED -> restart(DeviceSpaces.Cause.RESTORED, "the database of the server was restored");
+                case TOO_MANY -> pause("the client has more spaces than the server allows: leave some");
+                case LATER -> pause("the server cannot serve the space now");
+            }
+            client.rounds.ended(this, true);
+        });
+    }
+
+    /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
+    private void deny() {
+        if (!track.cursor.receipt().version().isEmpty()) {
+            client.tracks.drop(track, DeviceSpaces.Cause.REVOKED, Rounds.NO_ACCESS);
+        }
+        track.isDenied = true;
+        track.isOutdated = false;
+        track.fail(Rounds.NO_ACCESS);
+    }
+
+    /* Those who only wait for the server's state go on waiting, unless changes were lost. */
+    private void restart(DeviceSpaces.Cause cause, String reason) {
+        boolean hasLoss = track.hasUnsent();
+        client.tracks.drop(track, cause, reason);
+        if (hasLoss) {
+            track.fail(reason);
+        }
+    }
+
+    private void pause(String reason) {
+        track.pause = reason;
+        track.isOutdated = true;
+        client.after(Connection.pause(track.failures++), () -> {
+            track.pause = null;
+            client.rounds.consider(track);
+        });
+    }
+
+    /* Nothing leaves the device, and no cursor moves on, before the device has stored it. */
+    private void after(CompletableFuture<Void> stored, Runnable step) {
+        var unused = stored.whenComplete((done, failure) -> client.post(() -> attempt(() -> {
+            if (failure != null) {
+                throw new IllegalStateException("the device has not stored the changes", failure);
+            }
+            step.run();
+        })));
+    }
+
+    /* One space that fails does not hold up the others. */
+    private void attempt(Runnable step) {
+        if (!client.rounds.isOpen(this)) {
+            return;
+        } else if (track.drops != drops) {
+            client.rounds.ended(this, true);
+            return;
+        }
+        try {
+            step.run();
+        } catch (RuntimeException failure) {
+            Level level = track.failures == 0 ? Level.WARNING : Level.DEBUG;
+            Client.LOGGER.log(level, "space '" + track.space + "' cannot be synchronised now", failure);
+            track.startOver();
+            pause(String.valueOf(failure.getMessage()));
+            client.rounds.ended(this, false);
+        }
+    }
+}

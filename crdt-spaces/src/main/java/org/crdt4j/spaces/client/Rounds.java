@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which spaces are asked about, and passes the server's frames to their rounds. It belongs to the client's thread. */
+final class Rounds {
+
+    static final String NO_ACCESS = "the user has no access to the space";
+
+    /* No further upload begins while this much is on its way. */
+    private static final int UPLOAD_BYTES = 1 << 20;
+
+    /* So many names of the greatest length fit into the smallest message that a server may ask for. */
+    private static final int NAME_BYTES = 640;
+    private static final int STUCK_BEATS = 20;
+
+    private final Client client;
+    private final Set<Track> due = new LinkedHashSet<>();
+    private final Map<String, Round> open = new HashMap<>();
+
+    /* the spaces of each watch that has no answer yet */
+    private final Deque<List<Track>> unchecked = new ArrayDeque<>();
+    private int beatsWithoutAnswer;
+
+    Rounds(Client client) {
+        this.client = client;
+    }
+
+    /** Asks about a space soon, if there is a reason. */
+    void consider(Track track) {
+        if (client.connection.offline() == null) {
+            due.add(track);
+        }
+        publish(track);
+    }
+
+    void publish(Track track) {
+        Round round = open.get(track.space);
+        track.publish(client.connection.offline(), round != null);
+    }
+
+    /** Begins as many rounds as the server allows. */
+    void proceed() {
+        while (!due.isEmpty()
+                && open.size() < Frame.WINDOW
+                && open.values().stream().mapToLong(Round::uploadBytes).sum() < UPLOAD_BYTES) {
+            Track track = due.iterator().next();
+            due.remove(track);
+            if (!track.isLeft && track.pause == null && !open.containsKey(track.space)) {
+                Round round = new Round(client, track);
+                open.put(track.space, round);
+                round.begin();
+            }
+        }
+    }
+
+    boolean isOpen(Round round) {
+        return open.get(round.track.space) == round;
+    }
+
+    /**
+     * Takes a round out.
+     *
+     * @param goesOn whether there may be more to do for its space
+     */
+    void ended(Round round, boolean goesOn) {
+        Track track = round.track;
+        open.remove(track.space);
+        if (track.isLeft) {
+            client.connection.send(new Frame.Leave(track.space));
+        } else if (goesOn) {
+            due.add(track);
+        }
+        publish(track);
+    }
+
+    void connected() {
+        List<Track> settled = new ArrayList<>();
+        for (Track track : client.tracks.active()) {
+            track.isUnchecked = !track.hasUnsent() && track.waiting.isEmpty() && track.cursor.tag() != Frame.NO_TAG;
+            track.isOutdated = !track.isUnchecked;
+            (track.isUnchecked ? settled : due).add(track);
+            publish(track);
+        }
+        int most = Math.max(1, Math.min(Frame.MAX_NAMES, client.connection.maxMessageBytes() / NAME_BYTES));
+        for (List<Track> tracks : Frames.groups(settled, most)) {
+            List<Long> tags = tracks.stream().map(track -> track.cursor.tag()).toList();
+            unchecked.add(tracks);
+            client.connection.send(new Frame.Watch(
+                    tracks.stream().map(track -> track.space).toList(),
+                    Frames.groups(tags, Frame.GROUP).stream().map(Frames::digest).toList()));
+        }
+    }
+
+    void disconnected() {
+        open.clear();
+        due.clear();
+        unchecked.clear();
+        beatsWithoutAnswer = 0;
+        for (Track track : client.tracks.byName.values()) {
+            track.startOver();
+            track.pause = null;
+            publish(track);
+        }
+    }
+
+    /** Counts a beat, and returns whether requests have had no answer for minutes. */
+    boolean isStuck() {
+        beatsWithoutAnswer = open.isEmpty() && unchecked.isEmpty() ? 0 : beatsWithoutAnswer + 1;
+        return beatsWithoutAnswer > STUCK_BEATS;
+    }
+
+    void handle(Frame frame) {
+        if (frame instanceof Frame.Changed changed) {
+            outdated(client.tracks.byName.get(changed.space()));
+            return;
+        }
+        beatsWithoutAnswer = 0;
+        if (frame instanceof Frame.Tags tags && !unchecked.isEmpty()) {
+            compare(unchecked.remove(), tags);
+        } else if (frame instanceof Frame.State state) {
+            roundOf(state.space()).take(state);
+        } else if (frame instanceof Frame.More more) {
+            roundOf(more.space()).take(more.data());
+        } else if (frame instanceof Frame.Declined declined) {
+            roundOf(declined.space()).declined(declined.why());
+        } else {
+            throw outOfPlace();
+        }
+    }
+
+    static CorruptDataException outOfPlace() {
+        return new CorruptDataException("a frame of the server is out of place");
+    }
+
+    private Round roundOf(String space) {
+        Round round = open.get(space);
+        if (round == null) {
+            throw outOfPlace();
+        }
+        return round;
+    }
+
+    private void outdated(@Nullable Track track) {
+        if (track != null) {
+            track.isOutdated = true;
+            consider(track);
+        }
+    }
+
+    private void compare(List<Track> tracks, Frame.Tags answer) {
+        for (int index = 0; index < tracks.size(); index++) {
+            Track track = tracks.get(index);
+            List<Long> tags = answer.groups().get(index / Frame.GROUP);
+            track.isUnchecked = false;
+            if (tags != null && tags.get(index % Frame.GROUP) != track.cursor.tag()) {
+                outdated(track);
+            } else {
+                publish(track);
+            }
+        }
+    }
+
+    ReplicaObjects reset(Track track) {
+        ReplicaObjects copy = client.tracks.drop(track, DeviceSpaces.Cause.ASKED, "it was reset");
+        track.fail(track.dropReason);
+        consider(track);
+        return copy;
+    }
+
+    ReplicaObjects leave(Track track) {
+        track.isLeft = true; // first, so that a use in the meantime counts
+        ReplicaObjects copy = client.tracks.drop(track, DeviceSpaces.Cause.ASKED, "it was left");
+        track.fail(track.dropReason);
+        if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
+            client.connection.send(new Frame.Leave(track.space));
+        }
+        publish(track);
+        return copy;
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.spaces.sync.SyncException;
+import org.crdt4j.spaces.sync.SyncStatus;
+import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/** What a client knows of one space. It belongs to the client's thread, but for what is volatile or says otherwise. */
+final class Track {
+
+    final String space;
+    final Observed<SyncStatus> status;
+    private final Executor callbacks;
+
+    volatile Cursor cursor = Cursor.NONE;
+
+    /** How often it was dropped from the device, and why the last time. */
+    volatile int drops;
+
+    String dropReason = "";
+
+    /** Whether the application has left it, and not used it since. */
+    volatile boolean isLeft;
+
+    /** Whether a step for the latest edit is waiting for the client's thread. */
+    final AtomicBoolean isEditPosted = new AtomicBoolean();
+
+    /** Counts the local changes. The server has all while the two are equal. */
+    final AtomicLong edits = new AtomicLong();
+
+    long sentEdits;
+
+    /** The version in the last answer on this connection; null if the next request has to show the receipt. */
+    @Nullable
+    VersionVector server;
+
+    boolean mayWrite;
+    boolean isDenied;
+
+    /** Whether the server may have news, and whether it has yet to answer the tag. */
+    boolean isOutdated = true;
+
+    boolean isUnchecked;
+
+    /** Why the changes are not sent, and why nothing is asked for a while; null if there is no such reason. */
+    @Nullable
+    String refusal;
+
+    @Nullable
+    String pause;
+
+    int failures;
+    boolean wasTooEarly;
+
+    /** What is left of an upload, the version from which it was made, and the progress of that or of a download. */
+    final Deque<byte[]> parts = new ArrayDeque<>(0);
+
+    VersionVector uploadFrom = VersionVector.empty();
+    long doneBytes;
+    long totalBytes;
+
+    /** The futures of the application: those whose changes are in the present upload, and those that came later. */
+    final List<CompletableFuture<Void>> covered = new ArrayList<>(0);
+
+    final List<CompletableFuture<Void>> waiting = new ArrayList<>(0);
+
+    Track(String space, Executor callbacks, SyncStatus first) {
+        this.space = space;
+        this.callbacks = callbacks;
+        status = new Observed<>(first, callbacks);
+    }
+
+    boolean hasUnsent() {
+        return edits.get() != sentEdits;
+    }
+
+    /** Records a local change. Thread-safe. */
+    synchronized void edited() {
+        edits.incrementAndGet();
+        SyncStatus before = status.get();
+        if (!before.hasUnsent()) {
+            State state = before.state() == State.STORED ? State.SENDING : before.state();
+            status.set(new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason()));
+        }
+    }
+
+    /**
+     * Tells the application how things stand.
+     *
+     * @param offline why there is no connection; null if there is one
+     */
+    synchronized void publish(@Nullable String offline, boolean isAsking) {
+        boolean isUnsent = hasUnsent() || !parts.isEmpty();
+        if (isDenied) {
+            publish(State.DENIED, isUnsent, Rounds.NO_ACCESS);
+        } else if (offline != null || pause != null) {
+            publish(State.OFFLINE, isUnsent, offline != null ? offline : String.valueOf(pause));
+        } else if (refusal != null) {
+            publish(State.REFUSED, isUnsent, refusal);
+        } else if (isUnsent) {
+            publish(State.SENDING, true, "");
+        } else {
+            publish(isAsking || isOutdated || isUnchecked ? State.RECEIVING : State.STORED, false, "");
+        }
+    }
+
+    private void publish(State state, boolean isUnsent, String reason) {
+        status.set(new SyncStatus(state, isUnsent, doneBytes, totalBytes, reason));
+    }
+
+    /** Gives up the present upload. The next one is made from the server's version. */
+    void dropUpload() {
+        parts.clear();
+        doneBytes = 0;
+        totalBytes = 0;
+        waiting.addAll(covered);
+        covered.clear();
+    }
+
+    /** Forgets what the server has said on this connection. */
+    void startOver() {
+        dropUpload();
+        server = null;
+        refusal = null;
+        wasTooEarly = false;
+    }
+
+    void refuse(String reason) {
+        dropUpload();
+        refusal = reason;
+        fail(reason);
+    }
+
+    void completeCovered() {
+        covered.forEach(future -> callbacks.execute(() -> future.complete(null)));
+        covered.clear();
+    }
+
+    void fail(String reason) {
+        waiting.addAll(covered);
+        covered.clear();
+        waiting.forEach(future -> fail(future, reason));
+        waiting.clear();
+    }
+
+    void fail(CompletableFuture<Void> future, String reason) {
+        callbacks.execute(() -> future.completeExceptionally(new SyncException(space, reason)));
+    }
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.protocol;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One message of a WebSocket between a client and a server. */
+@SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+public sealed interface Frame {
+
+    /** The version of the protocol. */
+    int VERSION = 1;
+
+    /** How many {@link Sync}s may wait for their answers, each for another space. */
+    int WINDOW = 32;
+
+    /** The most names in a {@link Watch}. */
+    int MAX_NAMES = 1_024;
+
+    /** How many names of a {@link Watch} share a digest. */
+    int GROUP = 32;
+
+    /** Stands for the tag of a space about which the client has to ask. */
+    long NO_TAG = -1;
+
+    /** The most bytes of a token. */
+    int MAX_TOKEN_BYTES = 16 << 10;
+
+    /** The most bytes of the state in a {@link Here}. */
+    int MAX_PRESENCE_BYTES = 4 << 10;
+
+    /** In how many spaces a client may be present. */
+    int MAX_PRESENCES = 256;
+
+    /** The client's first frame. Of another version, only the number is read. */
+    record Hello(int version, DeviceKey key, String token) implements Frame {}
+
+    /** The answer to {@link Renew}. */
+    record Token(String token) implements Frame {}
+
+    /** Spaces without unsent changes, and a digest of the tags of each group. {@link Tags} answers it. */
+    record Watch(List<String> spaces, List<Long> digests) implements Frame {}
+
+    /**
+     * Asks for what the client lacks. {@link State} or {@link Declined} answers it.
+     *
+     * @param receipt null if it is that of the last {@link State} on this connection
+     * @param isFresh whether the server has to look into its store first
+     * @param has leads from the version of the receipt to that of the client
+     * @param upload empty, or one part of what the server lacked in its last {@link State}
+     */
+    record Sync(String space, @Nullable Receipt receipt, boolean isFresh, VersionDiff has, byte[] upload)
+            implements Frame {}
+
+    /** The client no longer watches a space. */
+    record Leave(String space) implements Frame {}
+
+    /** The client's presence in a space; null ends it. */
+    record Here(String space, @Nullable Map<String, String> state) implements Frame {}
+
+    /** The answer to {@link Hello}. */
+    record Welcome(int maxMessageBytes, long millis) implements Frame {}
+
+    /** The time of the server, and a sign of life. */
+    record Time(long millis) implements Frame {}
+
+    /** The token is no longer valid. The server sends nothing of any space until it has another. */
+    record Renew() implements Frame {}
+
+    /** Why the server closes the connection. */
+    record Bye(String reason) implements Frame {}
+
+    /** The tags of the groups whose digests differ, by the number of the group. */
+    record Tags(Map<Integer, List<Long>> groups) implements Frame {}
+
+    /** The client should ask about a space. It is not repeated until it has. */
+    record Changed(String space) implements Frame {}
+
+    /**
+     * What the server has stored.
+     *
+     * @param keepsReceipt whether the new receipt includes the client's; otherwise it begins with the empty version
+     * @param version leads from the version of that receipt to that of the server
+     * @param seal of the new receipt
+     * @param totalBytes the size of the changes, which begin in {@code data} and go on in {@link More}
+     */
+    record State(
+            String space,
+            int generation,
+            long tag,
+            Verdict verdict,
+            String reason,
+            boolean keepsReceipt,
+            VersionDiff version,
+            byte[] seal,
+            int totalBytes,
+            byte[] data)
+            implements Frame {}
+
+    /** What a server does with the changes of a client. */
+    enum Verdict {
+        /** It takes them. */
+        WRITABLE,
+        /** The user may only read. */
+        READ_ONLY,
+        /** It has refused the upload. */
+        REFUSED,
+        /** It has refused the upload for its times, and has sent its own. */
+        TOO_EARLY
+    }
+
+    /** The next bytes of the changes of a {@link State}. */
+    record More(String space, byte[] data) implements Frame {}
+
+    /** Ends a request without a state, or in the middle of one. The next request has a receipt. */
+    record Declined(String space, Why why) implements Frame {}
+
+    /** Why a request is declined. */
+    enum Why {
+        /** The user may not read the space. */
+        NO_ACCESS,
+        /** The space has a later generation than the receipt. */
+        DELETED,
+        /** It has an earlier one. */
+        RESTORED,
+        /** The connection has too many spaces. */
+        TOO_MANY,
+        /** The server cannot answer now. */
+        LATER
+    }
+
+    /** The presence of another client; a null state ends it. */
+    record Peer(String space, long id, String user, @Nullable Map<String, String> state) implements Frame {}
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.protocol;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The bytes of frames: one for the kind, then the fields. */
+public final class Frames {
+
+    private static final int HELLO = 1;
+    private static final int TOKEN = 2;
+    private static final int WATCH = 3;
+    private static final int SYNC = 4;
+    private static final int LEAVE = 5;
+    private static final int HERE = 6;
+    private static final int WELCOME = 65;
+    private static final int TIME = 66;
+    private static final int RENEW = 67;
+    private static final int BYE = 68;
+    private static final int TAGS = 69;
+    private static final int CHANGED = 70;
+    private static final int STATE = 71;
+    private static final int MORE = 72;
+    private static final int DECLINED = 73;
+    private static final int PEER = 74;
+
+    private static final int FRESH = 1;
+    private static final int WITH_RECEIPT = 2;
+    private static final int MAX_REASON_BYTES = 4 << 10;
+    private static final int MAX_GROUPS = Frame.MAX_NAMES / Frame.GROUP;
+
+    private Frames() {}
+
+    /** Encodes a frame. */
+    public static byte[] encode(Frame frame) {
+        Output out = new Output();
+        if (frame instanceof Frame.Hello hello) {
+            out.count(HELLO).count(hello.version()).raw(hello.key().bytes()).text(hello.token());
+        } else if (frame instanceof Frame.Token token) {
+            out.count(TOKEN).text(token.token());
+        } else if (frame instanceof Frame.Watch watch) {
+            out.count(WATCH).names(watch.spaces()).numbers(watch.digests());
+        } else if (frame instanceof Frame.Sync sync) {
+            write(sync, out.count(SYNC));
+        } else if (frame instanceof Frame.Leave leave) {
+            out.count(LEAVE).text(leave.space());
+        } else if (frame instanceof Frame.Here here) {
+            out.count(HERE).text(here.space()).presence(here.state());
+        } else {
+            writeOfServer(frame, out);
+        }
+        return out.toBytes();
+    }
+
+    private static void write(Frame.Sync sync, Output out) {
+        Receipt receipt = sync.receipt();
+        out.text(sync.space()).count((sync.isFresh() ? FRESH : 0) | (receipt == null ? 0 : WITH_RECEIPT));
+        if (receipt != null) {
+            receipt.write(out);
+        }
+        sync.has().write(out);
+        out.raw(sync.upload());
+    }
+
+    private static void writeOfServer(Frame frame, Output out) {
+        if (frame instanceof Frame.Welcome welcome) {
+            out.count(WELCOME).count(welcome.maxMessageBytes()).number(welcome.millis());
+        } else if (frame instanceof Frame.Time time) {
+            out.count(TIME).number(time.millis());
+        } else if (frame instanceof Frame.Renew) {
+            out.count(RENEW);
+        } else if (frame instanceof Frame.Bye bye) {
+            out.count(BYE).text(cut(bye.reason()));
+        } else if (frame instanceof Frame.Tags tags) {
+            out.count(TAGS).count(tags.groups().size());
+            tags.groups().forEach((group, numbers) -> out.count(group).numbers(numbers));
+        } else if (frame instanceof Frame.Changed changed) {
+            out.count(CHANGED).text(changed.space());
+        } else if (frame instanceof Frame.State state) {
+            out.count(STATE).text(state.space()).count(state.generation()).number(state.tag());
+            out.choice(state.verdict()).text(cut(state.reason())).count(state.keepsReceipt() ? 1 : 0);
+            state.version().write(out);
+            out.raw(state.seal()).count(state.totalBytes()).raw(state.data());
+        } else if (frame instanceof Frame.More more) {
+            out.count(MORE).text(more.space()).raw(more.data());
+        } else if (frame instanceof Frame.Declined declined) {
+            out.count(DECLINED).text(declined.space()).choice(declined.why());
+        } else if (frame instanceof Frame.Peer peer) {
+            out.count(PEER).text(peer.space()).number(peer.id()).text(peer.user());
+            out.presence(peer.state());
+        }
+    }
+
+    /* a character takes up to three bytes */
+    private static String cut(String reason) {
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_BYTES / 3));
+    }
+
+    /**
+     * Decodes a frame.
+     *
+     * @throws CorruptDataException if it is damaged
+     */
+    public static Frame decode(byte[] bytes) {
+        Input in = new Input(bytes);
+        Frame frame = switch (in.count(PEER)) {
+            case HELLO -> readHello(in);
+            case TOKEN -> new Frame.Token(in.text(Frame.MAX_TOKEN_BYTES));
+            case WATCH -> readWatch(in);
+            case SYNC -> readSync(in);
+            case LEAVE -> new Frame.Leave(in.name());
+            case HERE -> new Frame.Here(in.name(), in.presence());
+            case WELCOME -> new Frame.Welcome(in.count(Integer.MAX_VALUE), in.number());
+            case TIME -> new Frame.Time(in.number());
+            case RENEW -> new Frame.Renew();
+            case BYE -> new Frame.Bye(in.text(MAX_REASON_BYTES));
+            case TAGS -> readTags(in);
+            case CHANGED -> new Frame.Changed(in.name());
+            case STATE -> readState(in);
+            case MORE -> new Frame.More(in.name(), in.rest());
+            case DECLINED -> new Frame.Declined(in.name(), in.choice(Frame.Why.values()));
+            case PEER -> new Frame.Peer(in.name(), in.number(), in.name(), in.presence());
+            default -> throw Input.damaged("an unknown kind");
+        };
+        in.end();
+        return frame;
+    }
+
+    private static Frame readHello(Input in) {
+        int version = in.count(Integer.MAX_VALUE);
+        if (version != Frame.VERSION) {
+            byte[] unused = in.rest();
+            return new Frame.Hello(version, new DeviceKey(new byte[DeviceKey.BYTES]), "");
+        }
+        return new Frame.Hello(version, new DeviceKey(in.raw(DeviceKey.BYTES)), in.text(Frame.MAX_TOKEN_BYTES));
+    }
+
+    private static Frame readWatch(Input in) {
+        Frame.Watch watch = new Frame.Watch(in.names(Frame.MAX_NAMES), in.numbers(MAX_GROUPS));
+        if (watch.digests().size() != groups(watch.spaces(), Frame.GROUP).size()) {
+            throw Input.damaged("a wrong number of digests");
+        }
+        return watch;
+    }
+
+    private static Frame readSync(Input in) {
+        String space = in.name();
+        int flags = in.count(FRESH | WITH_RECEIPT);
+        Receipt receipt = (flags & WITH_RECEIPT) == 0 ? null : Receipt.read(in);
+        return new Frame.Sync(space, receipt, (flags & FRESH) != 0, VersionDiff.read(in), in.rest());
+    }
+
+    private static Frame readTags(Input in) {
+        Map<Integer, List<Long>> groups = new TreeMap<>();
+        for (int left = in.count(MAX_GROUPS); left > 0; left--) {
+            groups.put(in.count(MAX_GROUPS - 1), in.numbers(Frame.GROUP));
+        }
+        return new Frame.Tags(groups);
+    }
+
+    private static Frame readState(Input in) {
+        return new Frame.State(
+                in.name(),
+                in.count(Integer.MAX_VALUE - 1),
+                in.number(),
+                in.choice(Frame.Verdict.values()),
+                in.text(MAX_REASON_BYTES),
+                in.count(1) == 1,
+                VersionDiff.read(in),
+                in.raw(Receipt.SEAL_BYTES),
+                in.count(Integer.MAX_VALUE),
+                in.rest());
+    }
+
+    /** Returns the changes of a {@link Frame.State} as bytes. */
+    public static byte[] pack(List<byte[]> messages) {
+        Output out = new Output();
+        messages.forEach(message -> out.count(message.length).raw(message));
+        return out.toBytes();
+    }
+
+    /** Returns the messages in the changes of a {@link Frame.State}. */
+    public static List<byte[]> unpack(byte[] changes) {
+        List<byte[]> messages = new ArrayList<>();
+        for (Input in = new Input(changes); in.hasMore(); ) {
+            messages.add(in.raw(in.count(changes.length)));
+        }
+        return messages;
+    }
+
+    /** Cuts a list into views of a size; the last may be shorter. */
+    public static <T> List<List<T>> groups(List<T> all, int size) {
+        List<List<T>> groups = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += size) {
+            groups.add(all.subList(from, Math.min(all.size(), from + size)));
+        }
+        return groups;
+    }
+
+    /** Returns the digest of the tags of a group. */
+    public static long digest(List<Long> tags) {
+        return new Output().numbers(tags).hash();
+    }
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.protocol.Input;
+import org.crdt4j.spaces.protocol.Output;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.Store;
+
+/** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */
+public final class Hub implements SocketEndpoint {
+
+    static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+
+    /** The first byte of the signals between endpoints. One of the three kinds follows. */
+    private static final byte SIGNAL = 2;
+
+    static final byte ACCESS_CHANGED = 1;
+    static final byte WHO_IS_HERE = 2;
+    static final byte PEER = 3;
+
+    private static final int NAMES_OF_A_QUERY = 1_000;
+
+    final ServedSpaces spaces;
+    final Rules rules;
+    final Seals seals;
+    final Rooms rooms = new Rooms(this);
+
+    /** The size of the answers that wait in all outboxes. */
+    final AtomicLong waitingBytes = new AtomicLong();
+
+    private final long id = ThreadLocalRandom.current().nextLong();
+    private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<Watch>> watchers = new ConcurrentHashMap<>();
+    private final Store.Subscription news;
+    private final AtomicLong ticks = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
+    private volatile boolean isClosed;
+
+    /* A round of polling takes one query in each tick. The other two fields belong to the thread that has set the flag. */
+    private final AtomicBoolean isPolling = new AtomicBoolean();
+    private Iterator<String> unpolled = Collections.emptyIterator();
+    private volatile long pollAt;
+
+    /** Starts to listen to the store. */
+    public Hub(ServedSpaces spaces, Rules rules) {
+        this.spaces = spaces;
+        this.rules = rules;
+        seals = new Seals(spaces.store());
+        news = spaces.store().listen(new News());
+    }
+
+    @Override
+    public SocketSession open(Handshake handshake, SocketConnection connection) {
+        Session session = new Session(this, handshake, connection);
+        sessions.add(session);
+        if (isClosed) {
+            session.end(Session.GOING_AWAY, "the server is closing");
+        }
+        return session;
+    }
+
+    void ended(Session session) {
+        sessions.remove(session);
+    }
+
+    /** Returns the number of connections. */
+    public int connections() {
+        return sessions.size();
+    }
+
+    long now() {
+        return ticks.get();
+    }
+
+    @Override
+    public void tick() {
+        long now = ticks.incrementAndGet();
+        sessions.forEach(session -> session.tick(now));
+        rooms.tick(now);
+        if (now >= pollAt && !watchers.isEmpty() && isPolling.compareAndSet(false, true)) {
+            spaces.workers().execute(this::poll);
+        }
+    }
+
+    /* hints may get lost, and some stores have none */
+    private void poll() {
+        try {
+            if (!unpolled.hasNext()) {
+                unpolled = watchers.keySet().iterator();
+            }
+            List<String> names = new ArrayList<>();
+            while (unpolled.hasNext() && names.size() < NAMES_OF_A_QUERY) {
+                names.add(unpolled.next());
+            }
+            pollAt = unpolled.hasNext() ? 0 : now() + rules.pollTicks();
+            spaces.store().heads(names).forEach((space, head) -> hint(space, head.tag()));
+        } catch (RuntimeException failure) {
+            failed("the spaces of clients cannot be polled now", failure);
+        } finally {
+            isPolling.set(false);
+        }
+    }
+
+    private void hint(String space, long tag) {
+        watchersOf(space).forEach(watch -> watch.hint(tag));
+    }
+
+    private Set<Watch> watchersOf(String space) {
+        return watchers.getOrDefault(space, Set.of());
+    }
+
+    void add(Watch watch) {
+        watchers.compute(watch.space, (space, before) -> {
+            Set<Watch> all = before == null ? ConcurrentHashMap.newKeySet(1) : before;
+            all.add(watch);
+            return all;
+        });
+    }
+
+    void remove(Watch watch) {
+        watchers.computeIfPresent(watch.space, (space, all) -> all.remove(watch) && all.isEmpty() ? null : all);
+    }
+
+    /** Checks the tokens and the access of all connections again, soon. */
+    public void accessChanged() {
+        sessions.forEach(Session::recheckSoon);
+    }
+
+    /** Checks the access to a space again, soon, here and at the other servers. */
+    public void accessChanged(String space) {
+        watchersOf(space).forEach(Watch::recheckSoon);
+        signal(space, ACCESS_CHANGED, new byte[0]);
+    }
+
+    /** Tells the other endpoints something. All that is signalled is repeated at intervals, so a failure is only logged. */
+    void signal(String space, byte kind, byte[] content) {
+        try {
+            Output signal = new Output().count(SIGNAL).count(kind).number(id).raw(content);
+            spaces.store().signal(space, signal.toBytes());
+        } catch (RuntimeException failure) {
+            failed("other servers cannot be reached now", failure);
+        }
+    }
+
+    /** Logs ever more rarely, since clients can cause failures at will. */
+    void failed(String problem, Throwable failure) {
+        long count = failures.incrementAndGet();
+        if (!isClosed) {
+            Level level = Long.bitCount(count) == 1 ? Level.WARNING : Level.DEBUG;
+            LOGGER.log(level, problem + " (failure " + count + ")", failure);
+        }
+    }
+
+    /** Closes all connections, and those that are opened later. */
+    public void close() {
+        isClosed = true;
+        sessions.forEach(session -> session.end(Session.GOING_AWAY, "the server is closing"));
+        news.close();
+    }
+
+    private final class News implements Store.Listener {
+
+        @Override
+        public void changed(String space, long tag, long writer) {
+            hint(space, tag);
+        }
+
+        @Override
+        public void signalled(String space, byte[] data) {
+            if (data.length == 0 || data[0] != SIGNAL) {
+                return;
+            }
+            try {
+                Input in = new Input(data);
+                byte kind = in.raw(2)[1];
+                if (in.number() == id) {
+                    return;
+                } else if (kind == ACCESS_CHANGED) {
+                    watchersOf(space).forEach(Watch::recheckSoon);
+                } else if (kind == WHO_IS_HERE) {
+                    rooms.askAll(space);
+                } else if (kind == PEER && Frames.decode(in.rest()) instanceof Frame.Peer peer) {
+                    rooms.put(peer);
+                }
+            } catch (CorruptDataException damaged) {
+                failed("a signal of another server cannot be read", damaged);
+            }
+        }
+
+        @Override
+        public void listening() {
+            pollAt = 0;
+        }
+    }
+}

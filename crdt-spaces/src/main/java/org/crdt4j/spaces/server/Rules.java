@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.time.InstantSource;
+import java.util.function.Function;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.Authenticator;
+
+/**
+ * What the application has set for an endpoint.
+ *
+ * @param users tells who is at a client
+ * @param clock the time that clients are told
+ * @param pollTicks how often the store is asked for changes of the watched spaces
+ * @param recheckTicks how often tokens and access are checked without a cause
+ * @param maxTotalWaitingBytes of the large answers of all connections
+ */
+public record Rules(
+        Authenticator<User> users,
+        InstantSource clock,
+        long pollTicks,
+        long recheckTicks,
+        int maxMessageBytes,
+        long bytesPerSecond,
+        int maxSpaces,
+        long maxWaitingBytes,
+        long maxTotalWaitingBytes,
+        long maxSpaceBytes) {
+
+    /** The ticks of an endpoint in a second. */
+    public static final int TICKS_A_SECOND = 10;
+
+    /**
+     * An authenticated user.
+     *
+     * @param name for the history and for presence
+     * @param access by the name of a space
+     */
+    public record User(String name, Function<String, Access> access) {}
+}

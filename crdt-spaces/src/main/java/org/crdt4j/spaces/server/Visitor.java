@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.sync.Access;
+import org.jspecify.annotations.Nullable;
+
+/** The presence of one session in one space. Only the latest states are sent. Guarded by the session, but for the methods that end in "soon". */
+final class Visitor {
+
+    private final Hub hub;
+    private final Watch watch;
+    private final Session session;
+    private final long id = ThreadLocalRandom.current().nextLong();
+
+    /* what the client has been told of the others */
+    private final Map<Long, Frame.Peer> shown = new HashMap<>();
+    private Map<String, String> state = Map.of();
+    private boolean isInside;
+    private volatile boolean mustAnnounce;
+    private volatile boolean mustShow;
+
+    Visitor(Hub hub, Watch watch) {
+        this.hub = hub;
+        this.watch = watch;
+        session = watch.session;
+    }
+
+    void set(Map<String, String> newState) {
+        state = newState;
+        announceSoon();
+    }
+
+    void announceSoon() {
+        mustAnnounce = true;
+        session.wake(watch);
+    }
+
+    void showSoon() {
+        mustShow = true;
+        session.wake(watch);
+    }
+
+    boolean isDue() {
+        return mustAnnounce || mustShow || isInside != (watch.access != Access.NONE);
+    }
+
+    /** Sends what is due; returns false if it has to wait. */
+    boolean serve(boolean mayRead) {
+        if (!mayRead) {
+            exit();
+            mustAnnounce = false;
+            mustShow = false;
+            return show(List.of());
+        } else if (!session.hasRoom()) {
+            return false;
+        }
+        if (!isInside) {
+            enter();
+        }
+        if (mustAnnounce) {
+            mustAnnounce = false;
+            announce(state);
+        }
+        mustShow = false;
+        return show(hub.rooms.peers(watch.space));
+    }
+
+    private void enter() {
+        isInside = true;
+        mustAnnounce = true;
+        if (hub.rooms.enter(watch.space, this)) {
+            session.allowance.spendAtMost(Allowance.SIGNAL);
+            hub.signal(watch.space, Hub.WHO_IS_HERE, new byte[0]);
+        }
+    }
+
+    private void announce(@Nullable Map<String, String> announced) {
+        Frame.Peer peer = new Frame.Peer(watch.space, id, session.user().name(), announced);
+        session.allowance.spendAtMost(Allowance.SIGNAL);
+        hub.rooms.put(peer);
+        hub.signal(watch.space, Hub.PEER, Frames.encode(peer));
+    }
+
+    private boolean show(List<Frame.Peer> peers) {
+        Map<Long, Frame.Peer> gone = new HashMap<>(shown);
+        for (Frame.Peer peer : peers) {
+            if (peer.id() != id && !peer.equals(gone.remove(peer.id()))) {
+                if (!session.hasRoom()) {
+                    mustShow = true;
+                    return false;
+                }
+                shown.put(peer.id(), peer);
+                session.send(peer);
+            }
+        }
+        for (Frame.Peer peer : gone.values()) {
+            shown.remove(peer.id());
+            session.send(new Frame.Peer(watch.space, peer.id(), peer.user(), null));
+        }
+        return true;
+    }
+
+    void exit() {
+        if (isInside) {
+            isInside = false;
+            announce(null);
+            hub.rooms.exit(watch.space, this);
+        }
+    }
+}

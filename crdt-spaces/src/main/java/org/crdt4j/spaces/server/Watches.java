@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.server;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.Access;
+import org.jspecify.annotations.Nullable;
+
+/** The spaces of one session: it tells the client when to ask about them. Guarded by the session. */
+final class Watches {
+
+    private final Hub hub;
+    private final Session session;
+    private final Map<String, Watch> all = new HashMap<>();
+    private final Set<Watch> visited = new HashSet<>();
+
+    Watches(Hub hub, Session session) {
+        this.hub = hub;
+        this.session = session;
+    }
+
+    /** Returns the watch of a space, which is added if necessary; null if there are too many. */
+    @Nullable
+    Watch of(String space) {
+        Watch watch = all.get(space);
+        if (watch == null && all.size() < hub.rules.maxSpaces()) {
+            watch = new Watch(session, space);
+            all.put(space, watch);
+            hub.add(watch);
+        }
+        return watch;
+    }
+
+    /** Watches spaces, and says where the client's tags are wrong. No space is loaded. */
+    Frame.Tags compare(Frame.Watch request) {
+        Map<String, Watch> readable = new HashMap<>();
+        for (String space : request.spaces()) {
+            Watch watch = of(space); // before the heads are read, so that no commit goes unnoticed
+            if (watch != null && !watch.isAsking) {
+                watch.access = accessOr(watch, Access.NONE);
+                if (watch.access != Access.NONE) {
+                    readable.put(space, watch);
+                }
+            }
+        }
+        Map<String, Store.Head> heads = hub.spaces.store().heads(readable.keySet());
+        readable.forEach((space, watch) ->
+                watch.tag = heads.getOrDefault(space, Store.Head.NONE).tag());
+        Map<Integer, List<Long>> differing = new TreeMap<>();
+        List<List<String>> groups = Frames.groups(request.spaces(), Frame.GROUP);
+        for (int index = 0; index < groups.size(); index++) {
+            List<Long> tags = groups.get(index).stream()
+                    .map(readable::get)
+                    .map(watch -> watch == null ? Frame.NO_TAG : watch.tag)
+                    .toList();
+            if (Frames.digest(tags) != request.digests().get(index)) {
+                differing.put(index, tags);
+            }
+        }
+        readable.values().stream().filter(Watch::hasNews).forEach(session::wake);
+        return new Frame.Tags(differing);
+    }
+
+    /* A rule that fails for one space must neither take it from the device nor hold up the others. */
+    private Access accessOr(Watch watch, Access otherwise) {
+        try {
+            return session.access(watch.space);
+        } catch (RuntimeException failure) {
+            hub.failed("the access rule has failed", failure);
+            return otherwise;
+        }
+    }
+
+    /** Sends what is due for a space; returns false if some of it has to wait. */
+    boolean serve(Watch watch) {
+        if (all.get(watch.space) != watch) {
+            return true;
+        }
+        boolean isInDoubt = !watch.isAsking && watch.takeDoubt();
+        if (!watch.isAsking
+                && !watch.isTold
+                && (watch.hasNews() || (isInDoubt && accessOr(watch, watch.access) != watch.access))) {
+            watch.isTold = true;
+            session.send(new Frame.Changed(watch.space));
+        }
+        Visitor visitor = watch.visitor;
+        return visitor == null
+                || !(visitor.isDue() || isInDoubt)
+                || visitor.serve(accessOr(watch, Access.NONE) != Access.NONE);
+    }
+
+    void visit(Frame.Here here) {
+        Map<String, String> state = here.state();
+        Watch watch = state == null ? all.get(here.space()) : of(here.space());
+        if (watch == null) {
+            return; // the answer to its request says that there are too many
+        } else if (state == null) {
+            endVisit(watch);
+            return;
+        }
+        if (visited.add(watch) && visited.size() > Frame.MAX_PRESENCES) {
+            throw new Violation("a client may be present in " + Frame.MAX_PRESENCES + " spaces");
+        }
+        Visitor visitor = watch.visitor == null ? new Visitor(hub, watch) : watch.visitor;
+        watch.visitor = visitor;
+        visitor.set(state);
+    }
+
+    private void endVisit(Watch watch) {
+        visited.remove(watch);
+        if (watch.visitor != null) {
+            watch.visitor.exit();
+            watch.visitor = null;
+        }
+    }
+
+    /** Repeats the client's presence, before other servers forget it. */
+    void repeatPresence() {
+        for (Watch watch : visited) {
+            Objects.requireNonNull(watch.visitor).announceSoon();
+        }
+    }
+
+    void recheckSoon() {
+        all.values().forEach(Watch::recheckSoon);
+    }
+
+    void leave(String space) {
+        Watch watch = all.get(space);
+        if (watch != null && watch.isAsking) {
+            throw new Violation("a space was left before its answer");
+        } else if (watch != null) {
+            all.remove(space);
+            hub.remove(watch);
+            endVisit(watch);
+        }
+    }
+
+    void close() {
+        all.values().forEach(hub::remove);
+        all.clear();
+        List.copyOf(visited).forEach(this::endVisit);
+    }
+}

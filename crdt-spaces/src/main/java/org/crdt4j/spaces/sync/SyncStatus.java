@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+/**
+ * How a space on a device stands to the server.
+ *
+ * @param state what is going on
+ * @param hasUnsent whether the device has changes that the server has not confirmed
+ * @param doneBytes how much of the present upload or download has arrived
+ * @param totalBytes its size; 0 if there is none
+ * @param reason why the space is offline, refused or denied, for a log; otherwise empty
+ */
+public record SyncStatus(State state, boolean hasUnsent, long doneBytes, long totalBytes, String reason) {
+
+    /** What is going on with a space. */
+    public enum State {
+        /** The server cannot be reached, or cannot serve the space now. The client keeps trying. */
+        OFFLINE,
+
+        /** Changes are on their way to the server. */
+        SENDING,
+
+        /** The client is asking for changes of others, or receiving them. */
+        RECEIVING,
+
+        /** The server has stored all changes made here, and the device has those of the server. */
+        STORED,
+
+        /** The server does not take the changes made here. They stay on the device until {@link SpaceSync#reset}. */
+        REFUSED,
+
+        /** The user may not read the space. */
+        DENIED
+    }
+}
