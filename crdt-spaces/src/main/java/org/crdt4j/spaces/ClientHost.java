@@ -38,8 +38,8 @@ final class ClientHost implements DeviceSpaces {
     ClientHost(Engine engine, Remote remote) {
         this.engine = engine;
         device = new Device(engine.store, remote.network.clock());
-        client = new Client(
-                this, device, remote.network, remote.tokens, engine.threads.client, engine.threads.receipts);
+        client =
+                new Client(this, device, remote.network, remote.tokens, engine.threads.client, engine.threads.receipts);
     }
 
     /** Adapts the replica of a space. It keeps empty objects, since the server may not know of their removal yet. */

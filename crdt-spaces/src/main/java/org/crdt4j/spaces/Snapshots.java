@@ -96,8 +96,7 @@ final class Snapshots {
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. A client has to tell its server of removals. */
         Duration retention = engine.remote == null ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
-        try (Replica copy =
-                engine.settings.replica(space).retention(retention).open()) {
+        try (Replica copy = engine.settings.replica(space).retention(retention).open()) {
             fill(copy, space, whole);
             compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects

@@ -125,7 +125,8 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             } else if (user instanceof String name) {
                 return name;
             }
-            throw new IllegalStateException("the name of a " + user.getClass().getName() + " is unknown: set userName(...)");
+            throw new IllegalStateException(
+                    "the name of a " + user.getClass().getName() + " is unknown: set userName(...)");
         }
 
         /** Sets the name under which a user appears in the history and to other users; 1 to 200 characters. */

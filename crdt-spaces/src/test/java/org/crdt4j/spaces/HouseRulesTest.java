@@ -50,7 +50,11 @@ final class HouseRulesTest {
             .accessTargetWhere(Impurity.threadCreation());
 
     @ArchTest
-    static final ArchRule onlyTheNetworkOfAClientHasSockets = noClasses().that().haveNameNotMatching(".*\\.(Client|Jdk)Network(\\$.*)?").should().dependOnClassesThat(Impurity.networking());
+    static final ArchRule onlyTheNetworkOfAClientHasSockets = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(Client|Jdk)Network(\\$.*)?")
+            .should()
+            .dependOnClassesThat(Impurity.networking());
 
     @ArchTest
     static final ArchRule noKryoAndNoSql =

@@ -95,7 +95,9 @@ public final class Unconfirmed {
                 return;
             }
             own(event.origin());
-            if (!event.isWhole() || hasMissed() || add(event.origin(), event.last(), new Run(null, List.of(event.message())))) {
+            if (!event.isWhole()
+                    || hasMissed()
+                    || add(event.origin(), event.last(), new Run(null, List.of(event.message())))) {
                 fold();
             }
         } finally {

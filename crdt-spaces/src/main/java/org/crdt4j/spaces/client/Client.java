@@ -160,7 +160,7 @@ public final class Client {
     void await(Track track, int drops, CompletableFuture<Void> future) {
         post(
                 () -> {
-                    if (track.drops != drops) {
+                    if (track.drops.get() != drops) {
                         track.fail(future, track.dropReason);
                         return;
                     }

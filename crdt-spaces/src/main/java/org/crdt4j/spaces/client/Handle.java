@@ -34,7 +34,7 @@ final class Handle implements SpaceSync {
     @Override
     public CompletableFuture<Void> confirm(Runnable changes) {
         Track track = client.track(space);
-        int drops = track.drops;
+        int drops = track.drops.get();
         CompletableFuture<Void> future = new CompletableFuture<>();
         var unused = client.spaces.confirm(space, changes).whenComplete((stored, failure) -> {
             if (failure == null) {

@@ -33,7 +33,7 @@ final class Round {
     Round(Client client, Track track) {
         this.client = client;
         this.track = track;
-        drops = track.drops;
+        drops = track.drops.get();
     }
 
     long uploadBytes() {
@@ -46,7 +46,7 @@ final class Round {
             VersionVector server = track.server;
             if (server != null && track.parts.isEmpty() && track.refusal == null) {
                 plan(server);
-                drops = track.drops;
+                drops = track.drops.get();
             }
             boolean needsVersion = track.server == null && track.hasUnsent() && !track.isDenied;
             if (track.isOutdated || needsVersion || !track.parts.isEmpty() || !track.covered.isEmpty()) {
@@ -95,7 +95,8 @@ final class Round {
         part = track.parts.isEmpty() ? part : track.parts.element();
         Receipt receipt = track.cursor.receipt();
         client.spaces.use(track.space, loaded -> {
-            VersionDiff has = VersionDiff.between(receipt.version(), loaded.replica().version());
+            VersionDiff has =
+                    VersionDiff.between(receipt.version(), loaded.replica().version());
             Frame.Sync sync = new Frame.Sync(
                     track.space, track.server == null ? receipt : null, !track.covered.isEmpty(), has, part);
             after(loaded.confirmation(), () -> send(sync));
@@ -253,7 +254,7 @@ final class Round {
     private void attempt(Runnable step) {
         if (!client.rounds.isOpen(this)) {
             return;
-        } else if (track.drops != drops) {
+        } else if (track.drops.get() != drops) {
             client.rounds.ended(this, true);
             return;
         }

@@ -101,7 +101,9 @@ final class Rounds {
             unchecked.add(tracks);
             client.connection.send(new Frame.Watch(
                     tracks.stream().map(track -> track.space).toList(),
-                    Frames.groups(tags, Frame.GROUP).stream().map(Frames::digest).toList()));
+                    Frames.groups(tags, Frame.GROUP).stream()
+                            .map(Frames::digest)
+                            .toList()));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncException;
@@ -25,7 +26,7 @@ final class Track {
     volatile Cursor cursor = Cursor.NONE;
 
     /** How often it was dropped from the device, and why the last time. */
-    volatile int drops;
+    final AtomicInteger drops = new AtomicInteger();
 
     String dropReason = "";
 

@@ -97,7 +97,7 @@ final class Tracks {
         track.cursor = Cursor.NONE;
         track.sentEdits = edits;
         track.dropReason = reason;
-        track.drops = track.drops + 1;
+        track.drops.incrementAndGet();
         track.startOver();
         track.isOutdated = true;
         return copy;

@@ -131,5 +131,6 @@ public sealed interface Frame {
     }
 
     /** The presence of another client; a null state ends it. */
-    record Peer(String space, long id, String user, @Nullable Map<String, String> state) implements Frame {}
+    record Peer(
+            String space, long id, String user, @Nullable Map<String, String> state) implements Frame {}
 }

@@ -29,6 +29,8 @@ public record Receipt(int generation, VersionVector version, byte[] seal) {
     /** Reads one. */
     public static Receipt read(Input in) {
         return new Receipt(
-                in.count(Integer.MAX_VALUE) - 1, VersionDiff.read(in).applyTo(VersionVector.empty()), in.raw(SEAL_BYTES));
+                in.count(Integer.MAX_VALUE) - 1,
+                VersionDiff.read(in).applyTo(VersionVector.empty()),
+                in.raw(SEAL_BYTES));
     }
 }

@@ -52,7 +52,9 @@ final class JdkNetwork implements ClientNetwork {
                 return new Outgoing(socket, incoming);
             } else if (failure.getCause() instanceof WebSocketHandshakeException refused) {
                 throw new CompletionException(new IOException(
-                        "the server answers with HTTP status " + refused.getResponse().statusCode(), refused));
+                        "the server answers with HTTP status "
+                                + refused.getResponse().statusCode(),
+                        refused));
             }
             throw failure instanceof CompletionException wrapped ? wrapped : new CompletionException(failure);
         });

@@ -91,7 +91,9 @@ final class ClientsTest {
         done(bob.space("list").sync().confirm(() -> add(bob.space("list"), "tea")));
         assertEquals(
                 List.of("ann", "bob"),
-                database.read("list", 0).entries().stream().map(Store.Entry::author).toList());
+                database.read("list", 0).entries().stream()
+                        .map(Store.Entry::author)
+                        .toList());
     }
 
     @Test
@@ -151,7 +153,8 @@ final class ClientsTest {
         ann.spaces().close();
 
         devices.device(() -> "ann", new Cable(server.endpoint()), ann.store());
-        until(() -> items(server.space("known")).size() + items(server.space("new")).size() == 2);
+        until(() ->
+                items(server.space("known")).size() + items(server.space("new")).size() == 2);
     }
 
     @Test
@@ -200,7 +203,9 @@ final class ClientsTest {
 
         devices.access.clear();
         server.endpoint().accessChanged();
-        until(() -> items(server.space("shared")).size() + items(server.space("own")).size() == 2);
+        until(() -> items(server.space("shared")).size()
+                        + items(server.space("own")).size()
+                == 2);
         bob.await("own", State.STORED);
     }
 
@@ -231,7 +236,8 @@ final class ClientsTest {
 
         until(() -> !bob.losses().isEmpty());
         assertEquals(LostChangesException.Reason.REVOKED, bob.losses().get(0).reason());
-        assertEquals(Set.of("milk", "beer"), bob.losses().get(0).copy().set("items").elements());
+        assertEquals(
+                Set.of("milk", "beer"), bob.losses().get(0).copy().set("items").elements());
         assertFalse(bob.cable().frames.stream().anyMatch(Frame.State.class::isInstance));
         assertFalse(bob.await("list", State.DENIED).hasUnsent());
     }

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.snippets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.server.SocketServer;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.sync.SyncStatus;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The code of "Offline-first apps", on SQLite files and real WebSockets. */
+@Tag("slow")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class OfflineAppsTest {
+
+    @TempDir
+    Path folder;
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    @AfterEach
+    void close() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+
+    private SocketServer startServer(int port) {
+        // snippet: offline-server
+        Spaces spaces = Spaces.builder("server")
+                .store(JdbcStore.file(folder.resolve("server.db")))
+                .open();
+        Map<String, String> users = Map.of("token-of-ann", "ann", "token-of-bob", "bob");
+        SpaceEndpoint endpoint = SpaceEndpoint.builder(
+                        spaces,
+                        (token, handshake) -> Optional.ofNullable(users.get(token)),
+                        (user, space) -> switch (space) {
+                            case "list/family" -> Access.WRITE;
+                            case "news" -> Access.READ;
+                            default -> space.equals("list/" + user) ? Access.WRITE : Access.NONE;
+                        })
+                .build();
+        SocketServer server =
+                SocketServer.builder().port(port).endpoint("/spaces", endpoint).start();
+        // end
+        opened.push(spaces);
+        opened.push(endpoint);
+        opened.push(server);
+        return server;
+    }
+
+    private Spaces startClient(String name, int port) {
+        // snippet: offline-client
+        Spaces mine = Spaces.builder(name)
+                .store(JdbcStore.file(folder.resolve(name + ".db")))
+                .server(URI.create("ws://127.0.0.1:" + port + "/spaces"), () -> "token-of-" + name)
+                .open();
+        // end
+        opened.push(mine);
+        return mine;
+    }
+
+    private static void until(BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    @Test
+    void twoClientsGoOfflineAndComeBack() throws Exception {
+        SocketServer server = startServer(0);
+        int port = server.port();
+        Spaces ann = startClient("ann", port);
+        Spaces bob = startClient("bob", port);
+        Queue<Object> screen = new ConcurrentLinkedQueue<>();
+        Consumer<Object> show = screen::add;
+
+        // snippet: offline-edit
+        var bobs = bob.space("list/family").<String>movableList("items");
+        bobs.onChange(change -> show.accept(bobs.elements()));
+
+        ann.space("list/family").<String>movableList("items").add("milk"); // online or not
+        // end
+        until(() -> screen.contains(List.of("milk")));
+
+        server.close();
+        until(() -> ann.space("list/family").sync().status().state() == SyncStatus.State.OFFLINE);
+        ann.space("list/family").<String>movableList("items").add("tea");
+        ann.close();
+        bobs.add(0, "rye");
+        bob.close();
+        close();
+
+        int newPort = startServer(0).port();
+        startClient("ann", newPort);
+        var again = startClient("bob", newPort).space("list/family").movableList("items");
+        until(() -> again.elements().equals(List.of("rye", "milk", "tea")));
+    }
+
+    @Test
+    void statusRefusalAndPresence() throws Exception {
+        int port = startServer(0).port();
+        Spaces ann = startClient("ann", port);
+        Spaces bob = startClient("bob", port);
+        Queue<Object> screen = new ConcurrentLinkedQueue<>();
+        Consumer<Object> show = screen::add;
+
+        // snippet: offline-status
+        Space family = ann.space("list/family");
+        family.sync().onStatus(status -> show.accept(status.state()));
+        family.sync().confirm(() -> family.counter("visits").increment()).get(); // the server has stored it
+        // end
+        until(() -> screen.contains(SyncStatus.State.STORED));
+
+        Space news = ann.space("news");
+        news.<String>set("items").add("free beer");
+        until(() -> news.sync().status().state() == SyncStatus.State.REFUSED);
+        // snippet: offline-reset
+        if (news.sync().status().state() == SyncStatus.State.REFUSED) {
+            ReplicaObjects before = news.sync().reset();
+            show.accept(before.set("items").elements());
+        }
+        // end
+        assertTrue(screen.contains(Set.of("free beer")));
+        assertEquals(Set.of(), news.set("items").elements());
+
+        bob.space("list/family").sync().join(Map.of("row", "7"));
+        // snippet: offline-presence
+        Presence here = family.sync().join(Map.of("row", "0"));
+        here.onChange(others -> others.forEach(peer -> show.accept(peer.user() + " " + peer.state())));
+        here.set(Map.of("row", "3"));
+        // end
+        until(() -> screen.contains("bob {row=7}"));
+    }
+
+    @Test
+    void largeChangesPassTheSockets() {
+        int port = startServer(0).port();
+        Space ann = startClient("ann", port).space("list/family");
+        SplittableRandom random = new SplittableRandom(1);
+        ann.sync()
+                .confirm(() -> random.longs(40_000).forEach(ann.<Long>set("numbers")::add))
+                .join();
+        Space bob = startClient("bob", port).space("list/family");
+        bob.sync().synced().join();
+        assertEquals(40_000, bob.set("numbers").size());
+    }
+}
