@@ -53,7 +53,8 @@ final class Heaps {
     JsonArray small() {
         Kept kept = fill("small/", budget, Heaps::writeSmall);
         JsonArray entries = beside(Measure.SPACES_BUDGET_SMALL, kept.bytes, budget);
-        entries.addAll(beside(Measure.SPACES_SMALL_HEAP, kept.bytes / kept.spaces, each(() -> {
+        long loaded = whileLoaded("small/", kept.spaces) - used();
+        entries.addAll(beside(Measure.SPACES_SMALL_HEAP, loaded / kept.spaces, each(() -> {
             Map<String, Object> objects = new HashMap<>();
             objects.put("cart", new HashSet<>(List.of("milk", "tea", "bread")));
             objects.put("profile", new HashMap<>(Map.of("name", "Ann", "city", "Dublin")));
@@ -109,6 +110,16 @@ final class Heaps {
                         .join();
             }
             return new Kept(used(), spaces.stats().loaded());
+        }
+    }
+
+    /* A space that was read has strings of its own, while those that were written here share the constants. */
+    private long whileLoaded(String prefix, int count) {
+        try (Spaces spaces = Postgres.spaces(database.here).open()) {
+            for (int index = 0; index < count; index++) {
+                spaces.space(prefix + index).readToken();
+            }
+            return used();
         }
     }
 
