@@ -220,8 +220,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                     waiters,
                     upkeep,
                     refusedHere,
-                    refusedByPeers,
-                    automation);
+                    refusedByPeers, automation, mending::hasMended);
         }
     }
 

@@ -21,7 +21,7 @@ import org.crdt4j.crdt.TextChange;
  *
  * <p>Deltas may arrive in any order, late, twice and with gaps: a character waits for its parent. An edit takes O(1) next to the previous
  * one, and otherwise O(log n), for n stretches that were each typed or removed at once; a snapshot does not change that. Joining a state
- * takes O(n log n), and so does {@link #deltaSince}, which names all removed stretches. The name of a removed character is kept until a
+ * takes O(n log n), and so does {@link #deltaSince}, which lists all removed stretches. The name of a removed character is kept until a
  * {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.

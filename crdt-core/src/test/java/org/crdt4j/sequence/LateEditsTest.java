@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
@@ -75,6 +77,25 @@ class LateEditsTest {
         onShip.undo();
         onShip.undo();
         assertEquals("Hello big", onShip.toString());
+    }
+
+    @Test
+    void oneComparison_isEnoughToPutTextBack() {
+        inOffice.append("Hello big world");
+        exchange();
+        onShip.append(", at sea");
+        delete(office, 9, 15);
+        churnAndCompact();
+
+        Deque<byte[]> messages = new ArrayDeque<>(List.of(ship.digest()));
+        while (!messages.isEmpty()) {
+            List<byte[]> replies = new ArrayList<>();
+            office.receive(messages.remove()).replies().forEachRemaining(replies::add);
+            replies.forEach(reply -> ship.receive(reply).replies().forEachRemaining(messages::add));
+        }
+
+        assertEquals("Hello big, at sea", inOffice.toString());
+        assertEquals("Hello big, at sea", onShip.toString());
     }
 
     @Test

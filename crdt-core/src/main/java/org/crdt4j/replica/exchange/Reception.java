@@ -3,6 +3,7 @@ package org.crdt4j.replica.exchange;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Reaction;
@@ -34,6 +35,7 @@ public final class Reception {
     private final RefusedHere refusedHere;
     private final RefusedByPeers refusedByPeers;
     private final PeerReports reports;
+    private final BooleanSupplier hasMended;
 
     public Reception(
             Visibility visibility,
@@ -47,7 +49,7 @@ public final class Reception {
             Upkeep upkeep,
             RefusedHere refusedHere,
             RefusedByPeers refusedByPeers,
-            PeerReports reports) {
+            PeerReports reports, BooleanSupplier hasMended) {
         this.visibility = visibility;
         this.counters = counters;
         this.synchronizer = synchronizer;
@@ -60,6 +62,7 @@ public final class Reception {
         this.refusedHere = refusedHere;
         this.refusedByPeers = refusedByPeers;
         this.reports = reports;
+ this.hasMended = hasMended;
     }
 
     /** Receives one message, and counts it if it is refused. */
@@ -94,6 +97,9 @@ public final class Reception {
         listeners.flush();
         waiters.wake();
         upkeep.afterMessage();
+        if (hasMended.getAsBoolean()) { // the sender asks for that event, so one comparison still makes both equal
+            reaction = Reactions.replyingFirst(replies.digest(true), reaction);
+        }
         return Reactions.refusing(reaction, counters.takeRefusedParts());
     }
 

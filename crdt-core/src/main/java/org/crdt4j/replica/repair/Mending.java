@@ -25,6 +25,7 @@ public final class Mending implements Upkeep {
     private final Updates updates;
     private final Listeners listeners;
     private CausalContext inherited = CausalContext.empty();
+    private boolean hasMended;
 
     public Mending(ReplicaState state, Updates updates, Listeners listeners) {
         this.state = state;
@@ -43,9 +44,16 @@ public final class Mending implements Upkeep {
     @Override
     public void afterMessage() {
         List<ObjectEntry<?, ?, ?>> entries = state.objects().takeToMend();
+        long before = state.identity().lastEvent();
         if (!entries.isEmpty()) {
             entries.forEach(this::mend);
         }
+        hasMended = state.identity().lastEvent() != before;
+    }
+
+    /** Returns whether the latest upkeep has made an event. */
+    public boolean hasMended() {
+        return hasMended;
     }
 
     /* A compaction makes no event itself, since its caller compares versions. A replica that has never written may be a scratch copy. */
