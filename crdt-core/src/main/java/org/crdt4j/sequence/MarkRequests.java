@@ -62,7 +62,7 @@ final class MarkRequests {
     }
 
     private static boolean isLost(Mark mark, SequenceStore text, DotCover seen) {
-        return isDropped(mark.first(), text, seen) || (mark.end() != null && isDropped(mark.end(), text, seen));
+        return (isDropped(mark.first(), text, seen) || (mark.end() != null && isDropped(mark.end(), text, seen))) && text.mayBeCompacted();
     }
 
     private static boolean isDropped(Dot name, SequenceStore text, DotCover seen) {

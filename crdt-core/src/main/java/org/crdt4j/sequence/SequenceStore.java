@@ -243,6 +243,11 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         return this;
     }
 
+    /** Returns whether a missing element may have been dropped by a compaction. */
+    boolean mayBeCompacted() {
+        return tombstones().mayLackAny(order());
+    }
+
     boolean hasStrays() {
         return !body.strays.isEmpty();
     }
@@ -336,7 +341,8 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (result.body.tombstones != null) {
             result.body.tombstones.invalidate();
         }
-        if (scope.offersMending() && orphans.hasDisplaced() && !result.isEmpty()) {
+        boolean isAnnounced = other.body.partial && !orphans.raisedThere().isEmpty();
+        if (scope.offersMending() && orphans.hasDisplaced() && (isAnnounced || result.mayBeCompacted())) {
             result.note(Strays.of(order(), joined, orphans), scope);
         }
         return result;
@@ -349,8 +355,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return joinAll(delta, scope, orphans);
         }
         boolean changed = target.integrator().join(delta.elements(), scope, orphans);
-        if (scope.offersMending() && !orphans.raisedHere().isEmpty()) {
-            target.note(Strays.onArrival(orphans), scope);
+        if (scope.offersMending() && !orphans.raisedHere().isEmpty() && target.mayBeCompacted()) { target.note(Strays.onArrival(orphans), scope);
         }
         changed |= target.followRemoval(delta.elements(), scope);
         if (target.integrator().isSlow()) {

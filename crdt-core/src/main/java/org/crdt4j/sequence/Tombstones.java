@@ -39,6 +39,7 @@ final class Tombstones {
     private CausalContext removed = CausalContext.empty();
     private long removals;
     private long runs;
+    private boolean hasDropped;
 
     /** Keeps elements that an undo may restore. */
     synchronized void keepForUndo(Names names) {
@@ -89,6 +90,21 @@ final class Tombstones {
         return marks;
     }
 
+    /**
+     * Returns whether a replica may have dropped elements of an order, which leaves many removed ones. If not, a missing element was
+     * forgotten by a removal of the whole sequence. That is an event, which has the same effect everywhere.
+     */
+    synchronized boolean mayLackAny(Order order) {
+        long count = 0;
+        for (int at = 0; at < order.leaves() && count < RECENT / 2; at++) {
+            Leaf leaf = order.leaf(at);
+            for (int run = 0; run < leaf.size(); run++) {
+                count += leaf.isRemoved(run) ? leaf.length(run) : 0;
+            }
+        }
+        return hasDropped || count >= RECENT / 2;
+    }
+
     /** Makes the next compaction look at all elements. */
     synchronized void invalidate() {
         runs = 0;
@@ -108,19 +124,17 @@ final class Tombstones {
         }
         CausalContext settled = settling == null ? CausalContext.empty() : settling.removed;
         settling = null;
-        boolean isEmptied = order.length() == 0;
-        if (isEmptied || Math.abs(order.removals - removals) * PATIENCE >= runs) {
+        if (Math.abs(order.removals - removals) * PATIENCE >= runs) {
             boolean areMany = scan(order, keepsRecent) > RECENT;
             effort.spent(runs);
             if (stable.covers(seen)) {
                 settled = removed;
-            } else if (areMany || isEmptied || !keepsRecent) {
+            } else if (areMany || !keepsRecent) {
                 settling = new Settling(seen, removed);
             }
         }
-        return isEmptied || settled.isEmpty()
-                ? settled
-                : settled.minus(namesIn(recent)).minus(inUse());
+        boolean keepsNothing = !keepsRecent && order.length() == 0;
+ return keepsNothing || settled.isEmpty() ? settled : settled.minus(namesIn(recent)).minus(inUse());
     }
 
     /* returns the number of removed runs */
@@ -162,6 +176,7 @@ final class Tombstones {
 
     /** Records that a compaction has left only some elements. */
     synchronized void noteLeft(Elements left) {
+ hasDropped = true;
         removed = removed.minus(removed.minus(left.removed()));
         runs = Math.min(runs, left.spans().size());
     }
