@@ -27,8 +27,14 @@ public final class Stability {
     private final Predicate<ReplicaId> leftOut;
     private final HybridTimestamp watermark;
     private final boolean hasOwnTimes;
-    private final boolean areAllCurrent;
+    private final Releases releases;
     private final Sweep sweep;
+
+    private enum Releases {
+        UNKNOWN,
+        CURRENT,
+        MIXED
+    }
 
     private Stability(
             VersionVector seenByAll,
@@ -36,14 +42,14 @@ public final class Stability {
             Predicate<ReplicaId> leftOut,
             HybridTimestamp watermark,
             boolean hasOwnTimes,
-            boolean areAllCurrent,
+            Releases releases,
             Sweep sweep) {
         this.seenByAll = Objects.requireNonNull(seenByAll, "seenByAll");
         this.seenByActive = seenByActive.join(seenByAll);
         this.leftOut = Objects.requireNonNull(leftOut, "isLeftOut");
         this.watermark = watermark;
         this.hasOwnTimes = hasOwnTimes;
-        this.areAllCurrent = areAllCurrent;
+        this.releases = releases;
         this.sweep = sweep;
     }
 
@@ -54,7 +60,7 @@ public final class Stability {
 
     /** Returns the stability of a cluster in which some replicas are left out. */
     public static Stability of(VersionVector seenByAll, VersionVector seenByActive, Predicate<ReplicaId> isLeftOut) {
-        return new Stability(seenByAll, seenByActive, isLeftOut, HybridTimestamp.ZERO, false, false, Sweep.whole());
+        return new Stability(seenByAll, seenByActive, isLeftOut, HybridTimestamp.ZERO, false, Releases.UNKNOWN, Sweep.whole());
     }
 
     /** Returns the events that every known replica has. What they made before they had them has arrived here. */
@@ -74,27 +80,37 @@ public final class Stability {
 
     /** Returns whether no replica, not even one that is left out, can be of 0.1.0 or 0.2.0. */
     public boolean areAllCurrent() {
-        return areAllCurrent;
+        return releases == Releases.CURRENT;
     }
 
     /** Returns the same for a cluster without replicas of 0.1.0 and 0.2.0. */
     public Stability ofCurrentReplicas() {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, true, sweep);
+        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, Releases.CURRENT, sweep);
+    }
+
+    /** Returns whether a replica of 0.1.0 or 0.2.0 is known to take part. */
+    public boolean hasOlderReplicas() {
+        return releases == Releases.MIXED;
+    }
+
+    /** Returns the same for a cluster with such a replica. */
+    public Stability withOlderReplicas() {
+        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, Releases.MIXED, sweep);
     }
 
     /** Returns the same for an object that takes writes with times of their own, none of them before the watermark. */
     public Stability withWatermark(HybridTimestamp time) {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark.max(time), true, areAllCurrent, sweep);
+        return new Stability(seenByAll, seenByActive, leftOut, watermark.max(time), true, releases, sweep);
     }
 
     /** Returns the same for an object that numbers its events itself. Events of a log, with their own times, may reach it. */
     public Stability renumbered(VersionVector ofAll, VersionVector ofActive) {
-        return new Stability(ofAll, ofActive, leftOut, watermark, true, areAllCurrent, sweep);
+        return new Stability(ofAll, ofActive, leftOut, watermark, true, releases, sweep);
     }
 
     /** Returns the same for one object, which is compacted in portions. */
     public Stability in(Sweep progress) {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, areAllCurrent, progress);
+        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, releases, progress);
     }
 
     /** Returns the time before which the application writes nothing any more. */

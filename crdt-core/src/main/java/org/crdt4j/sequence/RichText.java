@@ -401,7 +401,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         }
         /* the undo of an older version needs the marks of deleted text */
         if (!present.marks().isEmpty()
-                && (stability.isFinal() || stability.areAllCurrent())
+                && (stability.areAllCurrent() || (stability.isFinal() && !stability.hasOlderReplicas()))
                 && present.collector()
                         .search(present, replicaContext().context().snapshot(), stability)) {
             requestMending();

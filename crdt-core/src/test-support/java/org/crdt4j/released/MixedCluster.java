@@ -27,6 +27,7 @@ public final class MixedCluster {
     private final List<AnyWorker> writers;
     private final List<AnyWorker> twins;
     private int opened;
+    private boolean compactsTwins = true;
 
     /** Opens the replicas, all empty. */
     public MixedCluster(ReleasedVersion release, Class<? extends Workload> workload, long seed) {
@@ -51,6 +52,12 @@ public final class MixedCluster {
         return worker;
     }
 
+    /** Compacts only the writers, for types whose compaction keeps other metadata than it did in the release. */
+    public MixedCluster withUncompactedTwins() {
+        compactsTwins = false;
+        return this;
+    }
+
     /** Lets the replicas make concurrent changes and exchange them in every way, and checks them after each round. */
     public void changeAtRandom(int rounds) {
         AnyWorker first = writers.get(random.nextInt(2));
@@ -71,7 +78,7 @@ public final class MixedCluster {
             }
             assertAgreement("round " + round);
             if (round % 3 == 0) {
-                Stream.concat(writers.stream(), twins.stream()).forEach(worker -> assertTrue(worker.compact(), run));
+                Stream.concat(writers.stream(), compactsTwins ? twins.stream() : Stream.empty()).forEach(worker -> assertTrue(worker.compact(), run));
             }
         }
         assertNewcomersAgree();

@@ -217,6 +217,11 @@ final class Census {
         return new Horizon(meet(stable, versions), stable, leftOut, false);
     }
 
+    /** Returns whether a replica of 0.1.0 or 0.2.0 has been heard. */
+    boolean hasOlder() {
+        return others().stream().anyMatch(Member::isOlder);
+    }
+
     private boolean hasReturned(ReplicaId id) {
         return received.shortVersion().origins().stream().anyMatch(origin -> origin.id() == id.id())
                 || state.id().id() == id.id();

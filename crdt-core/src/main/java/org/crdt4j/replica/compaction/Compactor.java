@@ -207,7 +207,8 @@ public final class Compactor {
             }
             stable = stable.meet(state.received().complete(version));
         }
-        compact(census.horizon(stable, now()).stability().withWatermark(HybridTimestamp.MAX));
+        Stability stability = census.horizon(stable, now()).stability().withWatermark(HybridTimestamp.MAX);
+        compact(census.hasOlder() ? stability.withOlderReplicas() : stability);
         return true;
     }
 
