@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -24,6 +25,7 @@ import org.crdt4j.causality.Retiming;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dot store of a {@link RichText}: a text and its marks, which are joined independently.
@@ -88,17 +90,20 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     private void noteChangeFrom(RichStore before, boolean isRebuilt, JoinScope scope) {
         MarkCollector collector = collector();
         boolean[] isDue = {collector.hasOpenRequests()};
+        DotCover seen = scope.mine().or(scope.theirs());
+        BiConsumer<String, @Nullable DotFun<Stamped<Mark>>> check = (key, writes) -> MarkWrite.under(key, writes)
+                .forEach(write -> isDue[0] |= MarkRequests.needsAttention(write, text, seen));
         if (isRebuilt) {
             collector.invalidate();
+            marks.forEach(check::accept); // an end that was still to come may turn out to be dropped
         }
         if (before.marks != marks) {
             collector.note(before.marks, marks);
-            DotCover seen = scope.mine().or(scope.theirs());
             before.marks.forEachDifference(marks, (key, old, now) -> {
                 if (now == null) {
                     text.tombstones().invalidate(); // the ends of the mark may be dropped
                 }
-                MarkWrite.under(key, now).forEach(write -> isDue[0] |= MarkRequests.needsAttention(write, text, seen));
+                check.accept(key, now);
             });
         }
         if (isDue[0]) {
