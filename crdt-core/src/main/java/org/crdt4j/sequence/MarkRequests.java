@@ -18,8 +18,9 @@ import org.crdt4j.crdt.ReplicaContext;
 /**
  * What replicas tell each other about the marks of a rich text. A notice is a mark of an empty range, so it has no effect at any version.
  *
- * <p>A replica that is behind a compaction may write a mark whose ends others have dropped. They <i>request</i> its place, and whoever
- * still has the ends writes it again, with the same key and time, at visible characters. Two such answers do no harm.
+ * <p>A replica that is behind a compaction may write a mark whose ends others have dropped. They <i>request</i> its place, and its author
+ * writes it again, with the same key and time, at visible characters. Others may not have the author's text in its place yet, so they
+ * answer only if the author lacks the ends too, or has not answered when the request is stable. Two answers do no harm.
  */
 final class MarkRequests {
 
@@ -91,20 +92,28 @@ final class MarkRequests {
         });
     }
 
-    /** Returns the writes by key that make the missing requests and answer those of others. */
-    Map<String, DotFun<Stamped<Mark>>> writes() {
+    /**
+     * Returns the writes by key that make the missing requests and answer those of others.
+     *
+     * @param stable requests that all replicas have seen
+     */
+    Map<String, DotFun<Stamped<Mark>>> writes(Predicate<Dot> isOwn, Set<Dot> stable) {
         Order order = store.text().order();
         for (MarkWrite write : MarkWrite.lastUnder(store.marks().keys(), store)) {
-            String request = REQUEST + write.dot();
             if (isNotice(write.key())) {
                 continue;
             }
-            if (!store.marks().containsKey(request)) {
-                if (isLost(write.mark(), store.text(), context.seen())) {
-                    writes.put(request, notice(context));
+            String key = REQUEST + write.dot();
+            List<Dot> requests = MarkWrite.under(key, store.marks().get(key)).stream().map(MarkWrite::dot).toList();
+            boolean isMine = isOwn.test(write.dot());
+            boolean isForAll = requests.stream()
+                    .anyMatch(request -> request.replica().id() == write.dot().replica().id() || stable.contains(request));
+            if (isLost(write.mark(), store.text(), context.seen())) {
+                if (isMine ? requests.stream().noneMatch(isOwn) : requests.isEmpty()) {
+                    writes.put(key, notice(context));
                 }
-            } else if (write.mark().isPlacedIn(order)) {
-                answer(write, request, order);
+            } else if (!requests.isEmpty() && (isMine || isForAll) && write.mark().isPlacedIn(order)) {
+                answer(write, key, order);
             }
         }
         return writes;

@@ -108,6 +108,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         }
         if (isDue[0]) {
             collector.requestMending();
+ collector.invalidate();
             scope.requestMending();
         }
     }

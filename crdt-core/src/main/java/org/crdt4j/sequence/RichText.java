@@ -429,7 +429,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         MarkCollector collector = store().collector();
         Set<Dot> settled = collector.takeSettled();
         MarkRequests requests = new MarkRequests(store(), replicaContext());
-        rewrite(requests.writes());
+        rewrite(requests.writes(isOwn, settled));
         collector.setOpenRequests(requests.areOpen());
         if (!settled.isEmpty()) {
             collect(MarkRequests.obsoleteIn(store(), write -> settled.contains(write.dot())));

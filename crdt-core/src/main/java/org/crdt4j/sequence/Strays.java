@@ -171,19 +171,19 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
 
     /**
      * Returns the elements to announce, below the start and ascending by name. A peer may have dropped a removed one from a chain, so its
-     * nearest visible descendants are raised with it.
+     * descendants are raised with it, down to the nearest visible ones.
      */
     List<Span> announcement(SequenceStore store) {
         if (unannounced.isEmpty()) {
             return List.of();
         }
         Set<Dot> raised = new HashSet<>(unannounced);
-        List<Span> spans = store.all().spans();
+        List<Span> spans = store.all().merged();
         SpanTree removed = new SpanTree(spans.stream().filter(Span::isRemoved).toList());
         BitSet belowRaised = removed.below(top -> raised.contains(top.name()));
         List<Span> heads = new ArrayList<>();
         for (Span span : spans) {
-            int parent = span.isRemoved() ? SpanTree.NONE : removed.indexOf(span.parent());
+            int parent = removed.indexOf(span.parent());
             if (raised.contains(span.name()) || (parent != SpanTree.NONE && belowRaised.get(parent))) {
                 heads.add(span.part(span.first(), span.first(), store.content()).belowStart());
             }
