@@ -60,7 +60,8 @@ public final class Stability {
 
     /** Returns the stability of a cluster in which some replicas are left out. */
     public static Stability of(VersionVector seenByAll, VersionVector seenByActive, Predicate<ReplicaId> isLeftOut) {
-        return new Stability(seenByAll, seenByActive, isLeftOut, HybridTimestamp.ZERO, false, Releases.UNKNOWN, Sweep.whole());
+        return new Stability(
+                seenByAll, seenByActive, isLeftOut, HybridTimestamp.ZERO, false, Releases.UNKNOWN, Sweep.whole());
     }
 
     /** Returns the events that every known replica has. What they made before they had them has arrived here. */

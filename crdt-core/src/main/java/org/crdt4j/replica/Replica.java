@@ -220,7 +220,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                     waiters,
                     upkeep,
                     refusedHere,
-                    refusedByPeers, automation, mending::hasMended);
+                    refusedByPeers,
+                    automation,
+                    mending::hasMended);
         }
     }
 

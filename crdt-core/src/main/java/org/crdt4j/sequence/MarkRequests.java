@@ -63,7 +63,8 @@ final class MarkRequests {
     }
 
     private static boolean isLost(Mark mark, SequenceStore text, DotCover seen) {
-        return (isDropped(mark.first(), text, seen) || (mark.end() != null && isDropped(mark.end(), text, seen))) && text.mayBeCompacted();
+        return (isDropped(mark.first(), text, seen) || (mark.end() != null && isDropped(mark.end(), text, seen)))
+                && text.mayBeCompacted();
     }
 
     private static boolean isDropped(Dot name, SequenceStore text, DotCover seen) {
@@ -104,15 +105,20 @@ final class MarkRequests {
                 continue;
             }
             String key = REQUEST + write.dot();
-            List<Dot> requests = MarkWrite.under(key, store.marks().get(key)).stream().map(MarkWrite::dot).toList();
+            List<Dot> requests = MarkWrite.under(key, store.marks().get(key)).stream()
+                    .map(MarkWrite::dot)
+                    .toList();
             boolean isMine = isOwn.test(write.dot());
             boolean isForAll = requests.stream()
-                    .anyMatch(request -> request.replica().id() == write.dot().replica().id() || stable.contains(request));
+                    .anyMatch(request ->
+                            request.replica().id() == write.dot().replica().id() || stable.contains(request));
             if (isLost(write.mark(), store.text(), context.seen())) {
                 if (isMine ? requests.stream().noneMatch(isOwn) : requests.isEmpty()) {
                     writes.put(key, notice(context));
                 }
-            } else if (!requests.isEmpty() && (isMine || isForAll) && write.mark().isPlacedIn(order)) {
+            } else if (!requests.isEmpty()
+                    && (isMine || isForAll)
+                    && write.mark().isPlacedIn(order)) {
                 answer(write, key, order);
             }
         }

@@ -95,7 +95,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
                 .forEach(write -> isDue[0] |= MarkRequests.needsAttention(write, text, seen));
         if (isRebuilt) {
             collector.invalidate();
-            marks.forEach(check::accept); // an end that was still to come may turn out to be dropped
+            marks.forEach(check); // an end that was still to come may turn out to be dropped
         }
         if (before.marks != marks) {
             collector.note(before.marks, marks);
@@ -108,7 +108,7 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         }
         if (isDue[0]) {
             collector.requestMending();
- collector.invalidate();
+            collector.invalidate();
             scope.requestMending();
         }
     }

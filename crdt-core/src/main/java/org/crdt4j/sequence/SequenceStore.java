@@ -355,7 +355,8 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return joinAll(delta, scope, orphans);
         }
         boolean changed = target.integrator().join(delta.elements(), scope, orphans);
-        if (scope.offersMending() && !orphans.raisedHere().isEmpty() && target.mayBeCompacted()) { target.note(Strays.onArrival(orphans), scope);
+        if (scope.offersMending() && !orphans.raisedHere().isEmpty() && target.mayBeCompacted()) {
+            target.note(Strays.onArrival(orphans), scope);
         }
         changed |= target.followRemoval(delta.elements(), scope);
         if (target.integrator().isSlow()) {

@@ -134,7 +134,9 @@ final class Tombstones {
             }
         }
         boolean keepsNothing = !keepsRecent && order.length() == 0;
- return keepsNothing || settled.isEmpty() ? settled : settled.minus(namesIn(recent)).minus(inUse());
+        return keepsNothing || settled.isEmpty()
+                ? settled
+                : settled.minus(namesIn(recent)).minus(inUse());
     }
 
     /* returns the number of removed runs */
@@ -176,7 +178,7 @@ final class Tombstones {
 
     /** Records that a compaction has left only some elements. */
     synchronized void noteLeft(Elements left) {
- hasDropped = true;
+        hasDropped = true;
         removed = removed.minus(removed.minus(left.removed()));
         runs = Math.min(runs, left.spans().size());
     }

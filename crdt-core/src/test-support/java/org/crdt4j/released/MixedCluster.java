@@ -78,7 +78,8 @@ public final class MixedCluster {
             }
             assertAgreement("round " + round);
             if (round % 3 == 0) {
-                Stream.concat(writers.stream(), compactsTwins ? twins.stream() : Stream.empty()).forEach(worker -> assertTrue(worker.compact(), run));
+                Stream.concat(writers.stream(), compactsTwins ? twins.stream() : Stream.empty())
+                        .forEach(worker -> assertTrue(worker.compact(), run));
             }
         }
         assertNewcomersAgree();

@@ -20,7 +20,9 @@ final class MixedClusterTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
     void textsAndLists_agree(ReleasedVersion release) {
         for (int seed = 0; seed < Scale.of(1); seed++) {
-            new MixedCluster(release, SequenceWorkload.class, seed).withUncompactedTwins().changeAtRandom(4);
+            new MixedCluster(release, SequenceWorkload.class, seed)
+                    .withUncompactedTwins()
+                    .changeAtRandom(4);
         }
     }
 

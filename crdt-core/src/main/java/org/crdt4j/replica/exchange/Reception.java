@@ -49,7 +49,8 @@ public final class Reception {
             Upkeep upkeep,
             RefusedHere refusedHere,
             RefusedByPeers refusedByPeers,
-            PeerReports reports, BooleanSupplier hasMended) {
+            PeerReports reports,
+            BooleanSupplier hasMended) {
         this.visibility = visibility;
         this.counters = counters;
         this.synchronizer = synchronizer;
@@ -62,7 +63,7 @@ public final class Reception {
         this.refusedHere = refusedHere;
         this.refusedByPeers = refusedByPeers;
         this.reports = reports;
- this.hasMended = hasMended;
+        this.hasMended = hasMended;
     }
 
     /** Receives one message, and counts it if it is refused. */
