@@ -683,6 +683,7 @@
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
+                <excludeArtifact>crdt4j-kotlin</excludeArtifact>
               </excludeArtifacts>
             </configuration>
           </plugin>
@@ -705,6 +706,9 @@
     <profile>
       <!-- What the CI checks: the slow tests too, all random cases, Error Prone and NullAway. -->
       <id>full</id>
+      <modules>
+        <module>checks/kotlin</module>
+      </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
         <tests.excluded>browser</tests.excluded>

@@ -2,6 +2,7 @@
 package org.crdt4j.document;
 
 import java.lang.System.Logger.Level;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -62,9 +63,23 @@ final class Component {
         this.orElse = orElse(component, orElse);
     }
 
+    private static <A extends Annotation> @Nullable A annotation(RecordComponent component, Class<A> type) {
+        A found = component.getAnnotation(type);
+        try {
+            return found != null
+                    ? found
+                    : component
+                            .getDeclaringRecord()
+                            .getDeclaredField(component.getName())
+                            .getAnnotation(type);
+        } catch (NoSuchFieldException renamed) {
+            return null;
+        }
+    }
+
     private static @Nullable Enum<?> annotated(RecordComponent component) {
-        MergeAs as = component.getAnnotation(MergeAs.class);
-        MergeByKey byKey = component.getAnnotation(MergeByKey.class);
+        MergeAs as = annotation(component, MergeAs.class);
+        MergeByKey byKey = annotation(component, MergeByKey.class);
         if (byKey == null) {
             return as == null ? null : as.value();
         }
@@ -131,7 +146,7 @@ final class Component {
     }
 
     private @Nullable Object orElse(RecordComponent component, @Nullable Object stated) {
-        OrElse annotation = component.getAnnotation(OrElse.class);
+        OrElse annotation = annotation(component, OrElse.class);
         if (stated == null && annotation == null) {
             return undeclared(component);
         }

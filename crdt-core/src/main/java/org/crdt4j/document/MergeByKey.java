@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  * Kind#DOCUMENT} with a field for each key, so {@code at("items", "milk").increment(1)} changes one entry without reading the others.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD}) // Kotlin puts it on the field
 public @interface MergeByKey {
 
     /** {@return how the values are joined} */

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /** Sets the value of a record component while its field is absent; for registers of strings, numbers, booleans and enums. */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD}) // Kotlin puts it on the field
 public @interface OrElse {
 
     /** Returns the default, in the form that {@code valueOf} of the component's class accepts. */
