@@ -27,6 +27,13 @@
       <artifactId>hash4j</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only to compile: with them, Jackson writes versions and tokens as their text. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>2.22</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

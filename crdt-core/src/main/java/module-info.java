@@ -4,6 +4,7 @@ module org.crdt4j.core {
     requires static transitive org.jspecify;
     requires com.esotericsoftware.kryo.kryo5;
     requires static com.dynatrace.hash4j;
+    requires static com.fasterxml.jackson.annotation;
 
     exports org.crdt4j.annotation;
     exports org.crdt4j.causality;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ public final class VersionVector implements DotCover {
      * @return the vector
      * @throws CorruptDataException if the text has another form
      */
+    @JsonCreator
     public static VersionVector parse(String text) {
         Map<ReplicaId, Long> entries = new HashMap<>();
         for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
@@ -216,6 +219,7 @@ public final class VersionVector implements DotCover {
      *
      * @return the text; about 20 to 30 characters for each replica with an entry
      */
+    @JsonValue
     public String toText() {
         return origins().stream().map(origin -> origin + "=" + get(origin)).collect(Collectors.joining(","));
     }

@@ -188,6 +188,20 @@ public final class Document
         return write(policy, before, change.apply(before));
     }
 
+    /** Returns the fields as plain values, by name. */
+    @InternalApi
+    @SuppressWarnings("unchecked") // the plain form of a map has string keys
+    public Map<String, Object> toMap() {
+        return (Map<String, Object>) Objects.requireNonNull(PlainValues.of(value()));
+    }
+
+    /** Writes the differences between two maps of plain values, field by field. */
+    @InternalApi
+    public void writeMap(Map<String, ?> before, Map<String, ?> after) {
+        List<Runnable> edits = PlainEdits.between(this, before, after);
+        inOneDelta(() -> edits.forEach(Runnable::run));
+    }
+
     /* returns the result of a query on the field at a path, empty if it is absent */
     <T, A> Optional<A> readAt(List<String> names, Kind kind, Function<T, ? extends A> query) {
         String name = names.get(0);

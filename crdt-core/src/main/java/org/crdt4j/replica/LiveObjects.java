@@ -4,17 +4,20 @@ package org.crdt4j.replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.document.PlainValues;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.past.Traces;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.Visibility;
 import org.crdt4j.replica.upkeep.Upkeep;
@@ -165,6 +168,24 @@ final class LiveObjects implements ObjectAccess {
                 .distinct()
                 .limit(limit)
                 .toList());
+    }
+
+    /** Returns the value of an object of any type, in its plain form. Values are immutable, so they are converted without the lock. */
+    Optional<Object> plainValue(String object) {
+        ObjectNames.check(object);
+        Optional<Object> value = replicaLock.reading(() -> {
+            ObjectEntry<?, ?, ?> written = transaction == null ? null : transaction.find(object);
+            if (written != null) {
+                return written.isEmpty() ? Optional.empty() : Optional.of(written.hold(Crdt::value));
+            }
+            return objects.withContent(object).stream().findFirst().map(entry -> {
+                entry.whyUnreadable().ifPresent(refusal -> {
+                    throw refusal;
+                });
+                return entry.hold(Crdt::value);
+            });
+        });
+        return value.map(PlainValues::of);
     }
 
     /** Records a type that is used here, and decodes the objects that were unreadable without it. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import org.crdt4j.replica.store.Token;
 
 /**
@@ -23,6 +25,7 @@ public final class ReadToken {
      *
      * @throws org.crdt4j.error.CorruptDataException if the text has another form
      */
+    @JsonCreator
     public static ReadToken parse(String text) {
         return new ReadToken(Token.parse(text));
     }
@@ -31,6 +34,7 @@ public final class ReadToken {
      * Returns a text of digits, letters and {@code .=,~}, for a header, a cookie or a parameter. It is the text of the replica's version, with
      * 20 to 30 characters for each writer, and up to 60 more for each writer of which a change is missing.
      */
+    @JsonValue
     public String toText() {
         return events.toText();
     }

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -316,6 +317,46 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
             state.objects().forEachVisible(entry -> names.add(entry.name()));
             return names;
         }
+    }
+
+    /**
+     * Returns the names with a prefix of the objects that are not empty, sorted. The stream fetches them in pages, and writers go on between
+     * the pages. It has each object that exists the whole time exactly once.
+     */
+    public Stream<String> names(String prefix) {
+        int page = 500;
+        return Stream.iterate(
+                        names(prefix, "", page),
+                        names -> !names.isEmpty(),
+                        names -> names.size() < page ? List.of() : names(prefix, names.get(page - 1), page))
+                .flatMap(List::stream);
+    }
+
+    /**
+     * Returns a page of the names of the objects that are not empty, sorted.
+     *
+     * @param prefix the start of the names; empty for all
+     * @param after the last name of the previous page; empty for the first
+     * @param limit the size of a page; a shorter one is the last
+     */
+    public List<String> names(String prefix, String after, int limit) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(after, "after");
+        if (limit < 1) {
+            throw new IllegalArgumentException("a page has at least one name: " + limit);
+        }
+        return objects.names(prefix, after, limit);
+    }
+
+    /**
+     * Returns the value of an object of any type as the plain values of JSON: immutable maps with string keys, lists, strings, numbers and
+     * booleans. A set is a sorted list, a document or a record a map by field name, and a time, an enum or a UUID a string.
+     *
+     * @return the value; empty if the object is. Of {@linkplain #typeConflicts two types} under the name, all replicas show the same
+     * @throws org.crdt4j.error.IncompatibleTypeException if the object is {@linkplain #unreadable unreadable} here
+     */
+    public Optional<Object> plainValue(String object) {
+        return objects.plainValue(object);
     }
 
     /**

@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -144,6 +145,36 @@ public final class ReplicatedDocument extends Handle<Map<Field, Object>, MapChan
             object.checkUpdate(trial -> trial.write(policy, before, after));
             document.write(policy, before, after);
         });
+    }
+
+    /** Returns the fields by name, as the {@linkplain Replica#plainValue plain values} that a JSON library writes. */
+    public Map<String, Object> toMap() {
+        return object.read(Document::toMap);
+    }
+
+    /**
+     * Makes the document equal to a map of plain values, such as parsed JSON. Only the fields that differ are written. This overwrites
+     * changes that arrived since the map was read; {@link #write(Map, Map)} does not.
+     *
+     * <p>A field keeps its kind: a counter is incremented by the difference, and a text is edited. A new map becomes a nested document, a
+     * new collection a list, and anything else a register. A null removes its field.
+     *
+     * @throws IllegalArgumentException if a value does not fit the kind or the class of its field, or a name is empty; nothing is written
+     */
+    public void write(Map<String, ?> fields) {
+        Objects.requireNonNull(fields, "fields");
+        object.update(document -> document.writeMap(document.toMap(), fields));
+    }
+
+    /**
+     * Writes the changes made to a map since {@link #toMap} returned it. Changes that arrived in the meantime stay.
+     *
+     * @throws IllegalArgumentException as {@link #write(Map)} does
+     */
+    public void write(Map<String, ?> before, Map<String, ?> after) {
+        Objects.requireNonNull(before, "before");
+        Objects.requireNonNull(after, "after");
+        object.update(document -> document.writeMap(before, after));
     }
 
     /**

@@ -143,6 +143,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                 listener::accept);
     }
 
+    /** Returns the value of an object of any type as the plain values of JSON, like {@link Replica#plainValue}. */
+    public final Optional<Object> plainValue(String object) {
+        ObjectNames.check(object);
+        return use(object, replica -> replica.plainValue(object));
+    }
+
     private Subscription listen(
             Listeners.Interest interest, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
         Subscription open = keepOpen(interest.name());

@@ -154,6 +154,12 @@ public final class Draft {
         return change == null || isRival(change, type) ? null : change.copy.as(type);
     }
 
+    /** Returns the copy of the object that this transaction has changed under a name, whatever its type. */
+    public @Nullable ObjectEntry<?, ?, ?> find(String object) {
+        Change<?, ?, ?> change = changes.get(object);
+        return change == null ? null : change.copy;
+    }
+
     private boolean isRival(Change<?, ?, ?> change, CrdtType<?, ?, ?> type) {
         return !change.entry.hasType(type.name()) && entries.exists(change.entry.name(), type);
     }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +30,7 @@ final class Shell implements AutoCloseable {
     private static final List<String> OTHERS = List.of(
             "get",
             "names",
+            "dump",
             "watch",
             "unwatch",
             "members",
@@ -104,7 +104,8 @@ final class Shell implements AutoCloseable {
     private boolean executeOther(String command, List<String> rest) throws ShellException {
         switch (command) {
             case "get" -> out.accept(shown(one(command, rest)));
-            case "names" -> new TreeSet<>(replica.names()).forEach(out);
+            case "names" -> replica.names("").forEach(out);
+            case "dump" -> JsonDump.write(replica, rest.isEmpty() ? "" : one(command, rest), out);
             case "watch" -> watch(one(command, rest));
             case "unwatch" -> unwatch(one(command, rest));
             case "members" -> node.members().stream().map(Shell::line).sorted().forEach(out);
@@ -254,6 +255,7 @@ final class Shell implements AutoCloseable {
         }
         out.accept("  get NAME              print the value");
         out.accept("  names                 list all objects");
+        out.accept("  dump [PREFIX]         print all objects as JSON, or those with a prefix");
         out.accept("  watch NAME            print changes from now on; unwatch NAME stops it");
         out.accept("  explain NAME          print the metadata behind the value");
         out.accept("  members               list the members and their states");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.crdt4j.examples.console.Captured;
 import org.crdt4j.net.member.MemberState;
@@ -55,6 +57,18 @@ class ShellTest {
     private int run(String script, String... options) {
         var in = new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8));
         return NodeCommand.run(List.of(options), in, false, out, err);
+    }
+
+    @Test
+    void dumpPrintsJson_alsoOfTypesThatTheShellCannotChange() throws Exception {
+        shell.execute("counter stock inc 3");
+        replica.text("notes/\"a\"").insert(0, "line\n\u001b[31m\u202e");
+        replica.document("notes/b").write(Map.of("city", "Cork"));
+        shell.execute("dump");
+
+        assertEquals(
+                Map.of("stock", 3, "notes/\"a\"", "line\n\u001b[31m\u202e", "notes/b", Map.of("city", "Cork")),
+                new ObjectMapper().readValue(String.join("\n", said), Map.class));
     }
 
     @Test

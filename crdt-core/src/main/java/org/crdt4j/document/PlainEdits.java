@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.document;
+
+import static org.crdt4j.document.PlainValues.comparable;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the edits that change a document from one map of plain values to another. A field keeps its kind and the class of its value, so a
+ * record still reads a document that has been through JSON. All checks are made while the edits are collected.
+ */
+final class PlainEdits {
+
+    private static final ValueForm ANY = ValueForm.of(Object.class);
+
+    private final Document document;
+    private final List<Runnable> edits = new ArrayList<>();
+
+    private PlainEdits(Document document) {
+        this.document = document;
+    }
+
+    static List<Runnable> between(Document document, Map<String, ?> before, Map<String, ?> after) {
+        PlainEdits found = new PlainEdits(document);
+        found.fields(null, plain(before), plain(after));
+        return found.edits;
+    }
+
+    private static Map<?, ?> plain(Map<String, ?> fields) {
+        return (Map<?, ?>) Objects.requireNonNull(PlainValues.of(fields));
+    }
+
+    private void fields(@Nullable Place parent, Map<?, ?> before, Map<?, ?> after) {
+        Set<String> names = new TreeSet<>();
+        before.keySet().forEach(name -> names.add((String) name));
+        after.keySet().forEach(name -> names.add((String) name));
+        for (String name : names) {
+            Object old = before.get(name);
+            Object now = after.get(name);
+            if (!Objects.equals(comparable(old), comparable(now))) {
+                field(parent == null ? document.at(name) : parent.at(name), old, now);
+            }
+        }
+    }
+
+    private void field(Place place, @Nullable Object before, @Nullable Object after) {
+        if (after == null) {
+            edits.add(place::remove);
+            return;
+        }
+        Set<Kind> kinds = place.kinds();
+        if (kinds.size() > 1) {
+            throw refusal(place, "exists as " + kinds + "; remove one of them by path");
+        }
+        Kind kind = kinds.isEmpty() ? kindFor(after) : kinds.iterator().next();
+        if (kinds.isEmpty() && kind != Kind.REGISTER) {
+            edits.add(() -> place.touch(kind));
+        }
+        FieldForm form = new FieldForm(kind, ANY, null, null);
+        switch (kind) {
+            case DOCUMENT ->
+                fields(place, before instanceof Map<?, ?> old ? old : Map.of(), as(Map.class, place, kind, after));
+            case REGISTER -> form.compare(place, null, like(place, place.value().orElse(null), after), edits);
+            case MULTI_VALUE -> {
+                List<?> values = after instanceof List<?> list ? list : List.of(after);
+                form.compare(place, null, new LinkedHashSet<>(stored(place, place.values(), values)), edits);
+            }
+            case COUNTER -> form.compare(place, count(place, before), count(place, after), edits);
+            case FLAG -> form.compare(place, null, as(Boolean.class, place, kind, after), edits);
+            case TEXT ->
+                form.compare(
+                        place, before instanceof String ? before : "", as(String.class, place, kind, after), edits);
+            case RICH_TEXT -> form.compare(place, textOf(before), as(String.class, place, kind, after), edits);
+            case SET, LIST, MOVABLE_LIST -> elements(place, form, before, as(List.class, place, kind, after));
+        }
+    }
+
+    private static Kind kindFor(Object value) {
+        if (value instanceof Map) {
+            return Kind.DOCUMENT;
+        }
+        return value instanceof List ? Kind.LIST : Kind.REGISTER;
+    }
+
+    private void elements(Place place, FieldForm form, @Nullable Object before, List<?> after) {
+        Collection<Object> present = switch (form.kind()) {
+            case SET -> place.elements();
+            case LIST -> place.list();
+            default -> place.movableList();
+        };
+        Map<@Nullable Object, Object> known = byPlainForm(present);
+        List<Object> old = new ArrayList<>();
+        List<?> read = before instanceof List<?> list ? list : List.of();
+        read.forEach(element -> known.putIfAbsent(comparable(element), element));
+        read.forEach(element -> old.add(known.getOrDefault(comparable(element), element)));
+        List<Object> now = stored(place, present, known, after);
+        if (form.kind() == Kind.SET) {
+            form.compare(place, new LinkedHashSet<>(old), new LinkedHashSet<>(now), edits);
+        } else {
+            form.compare(place, old, now, edits);
+        }
+    }
+
+    private static Map<@Nullable Object, Object> byPlainForm(Collection<?> present) {
+        Map<@Nullable Object, Object> known = new HashMap<>();
+        present.forEach(element -> known.put(comparable(PlainValues.of(element)), element));
+        return known;
+    }
+
+    private static List<Object> stored(Place place, Collection<?> present, List<?> elements) {
+        return stored(place, present, byPlainForm(present), elements);
+    }
+
+    /** Returns the known element for each one that looks like it, and the others in the class of those that are present. */
+    private static List<Object> stored(
+            Place place, Collection<?> present, Map<@Nullable Object, Object> known, List<?> elements) {
+        Object example = present.isEmpty() ? null : present.iterator().next();
+        List<Object> stored = new ArrayList<>(elements.size());
+        for (Object element : elements) {
+            if (element == null) {
+                throw refusal(place, "cannot hold a null among its elements");
+            }
+            Object same = known.get(comparable(element));
+            stored.add(same != null ? same : like(place, example, element));
+        }
+        return stored;
+    }
+
+    /** Returns a value in the class of the one that it replaces. */
+    private static Object like(Place place, @Nullable Object example, Object value) {
+        BigDecimal number = PlainValues.decimal(value);
+        if (number != null && example instanceof Double) {
+            return number.doubleValue();
+        }
+        if (number != null && example instanceof Float) {
+            return number.floatValue();
+        }
+        if (number != null && example instanceof BigDecimal) {
+            return number;
+        }
+        if (example != null && !(example instanceof Number) && !example.equals(PlainValues.of(example))) {
+            throw refusal(
+                    place, "holds a " + example.getClass().getName() + "; change it through its record or by path");
+        }
+        return value;
+    }
+
+    private static Long count(Place place, @Nullable Object value) {
+        BigDecimal number = value == null ? BigDecimal.ZERO : PlainValues.decimal(value);
+        try {
+            if (number != null) {
+                return number.longValueExact();
+            }
+        } catch (ArithmeticException fraction) {
+            throw refusal(place, "is a COUNTER, and takes whole numbers of 64 bits");
+        }
+        throw refusal(place, "is a COUNTER, and takes a number");
+    }
+
+    /** A rich text is read as its passages. */
+    private static String textOf(@Nullable Object read) {
+        if (read instanceof List<?> passages) {
+            StringBuilder text = new StringBuilder();
+            passages.forEach(passage -> text.append(passage instanceof Map<?, ?> map ? map.get("text") : passage));
+            return text.toString();
+        }
+        return read instanceof String text ? text : "";
+    }
+
+    private static <T> T as(Class<T> type, Place place, Kind kind, Object value) {
+        if (!type.isInstance(value)) {
+            throw refusal(place, "is a " + kind + ", and takes a " + type.getSimpleName());
+        }
+        return type.cast(value);
+    }
+
+    private static IllegalArgumentException refusal(Place place, String why) {
+        return new IllegalArgumentException("the field " + place + " " + why);
+    }
+}
