@@ -23,6 +23,10 @@
       <artifactId>crdt-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-spaces</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -68,6 +72,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
+                <source>${project.basedir}/../../crdt-spaces/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

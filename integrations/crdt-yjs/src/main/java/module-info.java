@@ -2,6 +2,7 @@
 /** Collaborative documents that are compatible with Yjs: its shared types, its ordering of concurrent edits, and its formats. */
 module org.crdt4j.yjs {
     requires transitive org.crdt4j.core;
+    requires transitive org.crdt4j.spaces;
     requires static transitive org.jspecify;
 
     exports org.crdt4j.yjs;

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
@@ -65,6 +66,17 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      * @throws IllegalArgumentException if they are at different replicas
      */
     protected abstract void checkTogether(String object, String other);
+
+    /**
+     * Returns the identity under which changes are made here, if it returns after a restart and its holder then has all that was ever
+     * confirmed under it. Call it within an update.
+     *
+     * @return empty by default
+     */
+    @InternalApi
+    public Optional<ReplicaId> lastingIdentity() {
+        return Optional.empty();
+    }
 
     /** Called before each change, so that a view can refuse it. */
     protected void checkChangeable() {}

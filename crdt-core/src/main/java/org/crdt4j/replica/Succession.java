@@ -3,6 +3,7 @@ package org.crdt4j.replica;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.compaction.Automation;
@@ -26,11 +27,25 @@ public final class Succession {
     private final RetirementCoordinator retirement;
     private final Handover handover;
     private final Automation automation;
+    private volatile BooleanSupplier hasData = () -> true;
 
     Succession(RetirementCoordinator retirement, Automation automation) {
         this.automation = automation;
         this.retirement = retirement;
         this.handover = retirement.handover();
+    }
+
+    /** {@return false while a node that has just joined waits for the data of its cluster} */
+    @InternalApi
+    public boolean hasData() {
+        return hasData.getAsBoolean();
+    }
+
+    /** Lets a node answer {@link #hasData} until the subscription is closed. */
+    @InternalApi
+    public Subscription hasDataWhen(BooleanSupplier node) {
+        hasData = Objects.requireNonNull(node, "node");
+        return () -> hasData = () -> true;
     }
 
     /** {@return whether the replica has no storage, so that its identity ends with its process} */

@@ -38,6 +38,7 @@ final class Engine {
     final Archive archive;
     final Upkeep upkeep;
     final Givers givers;
+    final Signals signals;
 
     /** Null unless these spaces are a client. */
     final @Nullable ClientHost remote;
@@ -64,6 +65,7 @@ final class Engine {
         archive = new Archive(new HistoryHost(this), settings.history());
         upkeep = new Upkeep(this);
         givers = new Givers(this);
+        signals = new Signals(this);
         remote = server == null ? null : new ClientHost(this, server);
     }
 
@@ -133,6 +135,7 @@ final class Engine {
         @Override
         public void signalled(String space, byte[] data) {
             givers.signalled(space, data);
+            signals.signalled(space, data);
         }
 
         @Override

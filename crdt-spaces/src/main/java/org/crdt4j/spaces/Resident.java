@@ -243,7 +243,7 @@ final class Resident extends Cached {
             follows = after.position() == head.position() + batch.runs().size(); // no other process wrote in between
             if (follows) {
                 head = after;
-                tail.addRow(bytes);
+                tail.addRows(batch.runs().size(), bytes);
             }
         }
         unconfirmed.confirm(batch);
@@ -296,6 +296,11 @@ final class Resident extends Cached {
     /** Whether the log has an entry that the replica refuses. */
     boolean isBehind() {
         return isBehind;
+    }
+
+    boolean isDeleted() {
+        LostChangesException loss = lost;
+        return loss != null && loss.reason() == Reason.DELETED;
     }
 
     Tenure tenure() {

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Explanation;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReadToken;
@@ -222,6 +224,12 @@ public final class Space extends RoutedObjects {
         checkNoClient("delete a space: do that at the server, or take it from this device with sync().leave()");
         engine.await(confirm(() -> {}).exceptionally(lost -> null));
         engine.reader.reach(name, engine.openStore().delete(name));
+    }
+
+    @InternalApi
+    @Override
+    public Optional<ReplicaId> lastingIdentity() {
+        return Optional.of(with(ANY_OBJECT, Replica::id));
     }
 
     @Override

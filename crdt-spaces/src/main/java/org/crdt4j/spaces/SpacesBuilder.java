@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.codec.Codec;
@@ -190,7 +191,16 @@ public final class SpacesBuilder {
             throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
         }
         Settings settings = new Settings(
-                name, memory, idle, lease, poll, patience, onLost, history, codec, List.copyOf(configurations));
+                name,
+                memory,
+                idle,
+                lease,
+                poll,
+                patience,
+                onLost,
+                history,
+                codec,
+                new CopyOnWriteArrayList<>(configurations));
         Engine engine = null;
         try {
             engine = new Engine(settings, given, server);

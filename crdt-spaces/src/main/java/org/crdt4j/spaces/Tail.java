@@ -21,8 +21,8 @@ final class Tail {
         weight += weightOf(reading);
     }
 
-    void addRow(long bytes) {
-        weight += bytes + ROW_BYTES;
+    void addRows(int rows, long bytes) {
+        weight += bytes + rows * ROW_BYTES;
     }
 
     long weight() {

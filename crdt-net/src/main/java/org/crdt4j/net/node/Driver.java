@@ -519,7 +519,9 @@ final class Driver {
                 .onDivergence(divergence ->
                         step((engine, now) -> engine.outputs().tell(listener -> listener.diverged(divergence))));
         Subscription calls = participant().listenersBy(listenerThread);
+        Subscription data = participant().hasDataWhen(() -> readiness().hasData());
         return () -> {
+            data.close();
             pushes.close();
             alarms.close();
             calls.close();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -80,6 +81,11 @@ interface Participant {
 
     /** Registers a listener for peers that have seen the same events and have different content. */
     default Subscription onDivergence(Consumer<Divergence> listener) {
+        return () -> {};
+    }
+
+    /** Lets those who serve the replica ask whether it has the data of its cluster. */
+    default Subscription hasDataWhen(BooleanSupplier node) {
         return () -> {};
     }
 
@@ -187,6 +193,11 @@ interface Participant {
         @Override
         public Subscription onDivergence(Consumer<Divergence> listener) {
             return replica.onDivergence(listener);
+        }
+
+        @Override
+        public Subscription hasDataWhen(BooleanSupplier node) {
+            return replica.succession().hasDataWhen(node);
         }
 
         @Override

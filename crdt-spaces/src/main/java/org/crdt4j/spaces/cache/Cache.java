@@ -224,6 +224,12 @@ public final class Cache<K, V extends Cached> {
         value.drop();
     }
 
+    /** Releases a value that is not expected to be used again, so that the next {@link #trim} unloads it. */
+    public void releaseIdle(V value) {
+        value.usedAt = System.nanoTime() - TimeUnit.NANOSECONDS.convert(limits.idle());
+        value.drop();
+    }
+
     /** Loads a value, and keeps it or its replacements until the subscription is closed, which never blocks. */
     public Subscription pin(K key) {
         while (true) {

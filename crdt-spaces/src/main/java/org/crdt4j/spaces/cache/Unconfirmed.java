@@ -4,9 +4,11 @@ package org.crdt4j.spaces.cache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -62,6 +64,9 @@ public final class Unconfirmed {
     private long bytes;
     private long foldAt = FOLD_BYTES;
 
+    /* the authors of local events that have not been taken, by number */
+    private @Nullable Map<Long, String> signed;
+
     /* for each identity under which the replica has written, the last event that the log has */
     private Map<ReplicaId, Long> stored = Map.of();
 
@@ -97,7 +102,10 @@ public final class Unconfirmed {
             own(event.origin());
             if (!event.isWhole()
                     || hasMissed()
-                    || add(event.origin(), event.last(), new Run(null, List.of(event.message())))) {
+                    || add(
+                            event.origin(),
+                            event.last(),
+                            new Run(takeAuthor(event.first()), List.of(event.message())))) {
                 fold();
             }
         } finally {
@@ -112,10 +120,49 @@ public final class Unconfirmed {
         changed.run();
     }
 
+    /** Names the author of the local event with a number, before it is made. */
+    public synchronized void sign(long event, String author) {
+        if (signed == null) {
+            signed = new HashMap<>();
+        }
+        signed.put(event, author);
+    }
+
+    /** Takes {@link #sign} back, because the event was not made. */
+    public synchronized void unsign(long event, String author) {
+        if (signed != null) {
+            signed.remove(event, author);
+        }
+    }
+
+    private synchronized @Nullable String takeAuthor(long event) {
+        return signed == null ? null : signed.remove(event);
+    }
+
+    /* The author of a fold of the events up to a number: the user who has made them all, if there is one. */
+    private synchronized @Nullable String takeCommonAuthor(ReplicaId identity, long last) {
+        Set<@Nullable String> authors = new HashSet<>();
+        long taken = stored.getOrDefault(identity, 0L);
+        for (Change change : changes) {
+            if (change.origin != null) {
+                authors.add(change.run.author);
+                taken = change.last;
+            }
+        }
+        for (long event = taken + 1; signed != null && event <= last; event++) {
+            authors.add(takeAuthor(event));
+        }
+        return authors.size() == 1 ? authors.iterator().next() : null;
+    }
+
     /* returns whether it is time to fold */
     private synchronized boolean add(@Nullable ReplicaId origin, long last, Run run) {
         changes.add(new Change(++numbers, origin, last, run));
-        bytes += Replay.size(run.messages);
+        long size = Replay.size(run.messages);
+        bytes += size;
+        if (origin != null && run.author != null && size > FOLD_BYTES / 2) {
+            foldAt += size; // a fold would not shorten it, and might lose its author
+        }
         return bytes > foldAt;
     }
 
@@ -153,8 +200,9 @@ public final class Unconfirmed {
         /* made in one step: a state with parts of later events would be stored without their numbers */
         List<byte[]> messages = replica.deltasSince(inLog(version));
         synchronized (this) {
+            String author = takeCommonAuthor(identity, version.get(identity));
             changes.removeIf(change -> change.origin != null);
-            add(identity, version.get(identity), new Run(null, messages));
+            add(identity, version.get(identity), new Run(author, messages));
             recount();
             foldAt = FOLD_BYTES + 2 * bytes;
         }

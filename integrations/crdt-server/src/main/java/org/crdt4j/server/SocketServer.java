@@ -126,6 +126,12 @@ public final class SocketServer implements AutoCloseable {
             return this;
         }
 
+        /** Starts a server with this endpoint at the root, in place of that of an earlier start. */
+        SocketServer startWith(SocketEndpoint root) {
+            endpoints.put("", root);
+            return start();
+        }
+
         /**
          * Starts the server. It listens when this returns.
          *

@@ -5,11 +5,13 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.replica.ReplicatedOperations;
+import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,8 @@ public final class ReplicatedYDocument {
 
     private final int steps;
 
-    /* null if the handle is one of the replica itself */
-    private final @Nullable ReplicaObjects transaction;
+    /* the replica, space or transaction of the handle */
+    private final ReplicaObjects owner;
 
     /* the generation to which this handle is limited, if any */
     private final OptionalLong generation;
@@ -41,10 +43,10 @@ public final class ReplicatedYDocument {
 
     private ReplicatedYDocument(
             ReplicatedOperations<OperationDocument, Encoded, YChange> operations,
-            @Nullable ReplicaObjects transaction,
+            ReplicaObjects owner,
             int steps,
             OptionalLong generation) {
-        this.transaction = transaction;
+        this.owner = owner;
         this.generation = generation;
         this.operations = operations;
         this.steps = steps;
@@ -67,10 +69,7 @@ public final class ReplicatedYDocument {
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
         return new ReplicatedYDocument(
-                replica.operations(name, OperationDocument.TYPE),
-                replica instanceof org.crdt4j.replica.Transaction ? replica : null,
-                0,
-                OptionalLong.empty());
+                replica.operations(name, OperationDocument.TYPE), replica, 0, OptionalLong.empty());
     }
 
     /**
@@ -84,7 +83,7 @@ public final class ReplicatedYDocument {
         if (newSteps < 1) {
             throw new IllegalArgumentException("steps must be positive: " + newSteps);
         }
-        return new ReplicatedYDocument(operations, transaction, newSteps, generation);
+        return new ReplicatedYDocument(operations, owner, newSteps, generation);
     }
 
     /**
@@ -94,7 +93,7 @@ public final class ReplicatedYDocument {
      * @return a handle of the same document
      */
     public ReplicatedYDocument untilDeleted() {
-        return new ReplicatedYDocument(operations, transaction, steps, OptionalLong.of(generation()));
+        return new ReplicatedYDocument(operations, owner, steps, OptionalLong.of(generation()));
     }
 
     /**
@@ -139,7 +138,15 @@ public final class ReplicatedYDocument {
      */
     public void update(Consumer<? super YDocument> edits) {
         Objects.requireNonNull(edits, "edits");
-        make(document -> document.edit(edits, steps));
+        make(document -> {
+            if (owner instanceof RoutedObjects routed) {
+                routed.lastingIdentity()
+                        .ifPresent(identity -> document.document()
+                                .store
+                                .continueAs(ClientNames.lasting(identity, name(), operations.generation())));
+            }
+            return document.edit(edits, steps);
+        });
     }
 
     /**
@@ -152,12 +159,28 @@ public final class ReplicatedYDocument {
      * nothing has changed
      */
     public boolean apply(byte[] update) {
-        byte[] copy = update.clone();
-        return make(document -> document.receive(copy));
+        return apply(update, () -> {});
     }
 
     /**
-     * Applies an update in version 2 of the format. See {@link #apply}.
+     * Like {@link #apply(byte[])}, for a server that records who has sent the update.
+     *
+     * @param accepted runs under the lock of the replica, just before a new update becomes an event
+     */
+    @InternalApi
+    public boolean apply(byte[] update, Runnable accepted) {
+        byte[] copy = update.clone();
+        return make(document -> {
+            Encoded operation = document.receive(copy);
+            if (operation != null) {
+                accepted.run();
+            }
+            return operation;
+        });
+    }
+
+    /**
+     * Applies an update in version 2 of the format. See {@link #apply(byte[])}.
      *
      * @return whether it contained anything new
      */
@@ -171,7 +194,7 @@ public final class ReplicatedYDocument {
         try {
             operations.update(document -> {
                 checkGeneration();
-                document.usedBy(transaction);
+                document.usedBy(owner instanceof org.crdt4j.replica.Transaction ? owner : null);
                 Encoded operation = prepare.apply(document);
                 if (operation == null) {
                     throw new Unchanged();

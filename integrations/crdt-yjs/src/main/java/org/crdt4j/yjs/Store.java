@@ -51,6 +51,16 @@ final class Store {
         return client;
     }
 
+    /** Goes on with an ID that only this writer uses, unless a forger has left items that wait under it. */
+    void continueAs(long id) {
+        ClientItems known = clients.get(id);
+        if (known == null || !known.isWaiting()) {
+            writeAs(id);
+        } else if (self == known) {
+            self = null;
+        }
+    }
+
     /** Chooses a new ID for the next local edit if another peer uses the current one. */
     void leaveIfForged() {
         if (self != null && self.before >= 0 && self.end() > self.before) {

@@ -14,8 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.yjs.wire.UpdateWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -373,6 +375,23 @@ public final class YDocument {
      */
     public boolean isNews(byte[] update) {
         return isNews(ContentReader.read(store, update, FIRST, true));
+    }
+
+    /**
+     * Returns the encoded size of the items of an update that this document lacks.
+     *
+     * @param update an update in version 1 of the format
+     */
+    @InternalApi
+    public int unknownBytes(byte[] update) {
+        UpdateWriter out = UpdateWriter.of(FIRST);
+        ContentReader.read(store, update, FIRST, true).items().forEach((client, items) -> {
+            out.client(client.id);
+            items.stream()
+                    .filter(item -> item.end() > client.end())
+                    .forEach(item -> ContentWriter.write(item, Math.max(0, client.end() - item.clock), out));
+        });
+        return out.rest.size();
     }
 
     boolean isNews(UpdateContent content) {

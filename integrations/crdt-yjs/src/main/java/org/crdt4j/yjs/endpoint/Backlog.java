@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a slow browser has not received. Its size depends on the number of clients, not of messages. Guarded by its session. */
+/** What a slow browser has not received. Its size depends on the number of clients, not of messages. Guarded by its outlet. */
 final class Backlog {
 
     /* Browsers also remove a user after 30 seconds without a message. */
@@ -17,6 +17,12 @@ final class Backlog {
 
     /** The state vector of the latest request that has no answer yet. */
     byte @Nullable [] request;
+
+    /** Whether the browser is to be asked for what the server lacks. */
+    boolean asks;
+
+    /** The number of stored updates that are not acknowledged yet. */
+    int receipts;
 
     final Map<Long, ClientState> presence = new HashMap<>();
 

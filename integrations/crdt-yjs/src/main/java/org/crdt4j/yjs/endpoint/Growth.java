@@ -3,13 +3,14 @@ package org.crdt4j.yjs.endpoint;
 
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
 
 /** Limits how much browsers add to a document. Thread-safe. */
 final class Growth {
 
-    /* Each client stays in the state vector, which every browser receives when it connects. */
-    private static final int MAX_WRITERS = 1_000;
+    /* Each client stays in the state vector, and the time to order their edits can grow with the square of their number. */
+    private static final int MAX_WRITERS = 20_000;
 
     /* Measuring encodes the document, so it is repeated only when the limit may be exceeded by this fraction. */
     private static final int TOLERANCE = 16;
@@ -25,22 +26,31 @@ final class Growth {
         this.limit = limit;
     }
 
-    /** Refuses an update that adds to a full document. One that only deletes is always accepted, so that users can make room. */
-    void check(byte[] update) {
+    static boolean onlyDeletes(byte[] update) {
+        return new ByteInput(update).size() == 0;
+    }
+
+    /** Returns whether the document has room for an update. One that only deletes is always accepted, so that users can make room. */
+    boolean admits(byte[] update) {
         int writers = new ByteInput(update).size();
-        if (writers > MAX_WRITERS) {
+        if (writers > MAX_WRITERS && document.read(present -> present.isNews(update))) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
-        if (take(update.length) || writers == 0) {
-            return;
+        if (take(update.length) || writers == 0 || !document.read(present -> present.isNews(update))) {
+            return true;
         }
-        long room = limit - (long) document.read(present -> present.encode().length) - update.length;
-        if (room < 0) {
-            throw new LimitExceededException("the document would have more than " + limit + " bytes");
+        byte[] present = document.read(YDocument::encode);
+        long after = (long) present.length + update.length;
+        if (after > limit && update.length > limit / TOLERANCE) { // a page with a local copy sends all of it
+            after = (long) present.length + document.read(same -> same.unknownBytes(update));
+        }
+        if (after > limit) {
+            return false;
         }
         synchronized (this) {
-            allowance = room + limit / TOLERANCE;
+            allowance = limit - after + limit / TOLERANCE;
         }
+        return true;
     }
 
     private synchronized boolean take(int bytes) {

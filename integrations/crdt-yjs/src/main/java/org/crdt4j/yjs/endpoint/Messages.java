@@ -6,7 +6,7 @@ import java.util.Map;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 
-/** The message types of y-websocket. */
+/** The messages of y-websocket, and those that Hocuspocus adds. There, each follows the address of its document. */
 final class Messages {
 
     static final int SYNC = 0;
@@ -14,11 +14,20 @@ final class Messages {
     static final int DENIED = 2;
     static final int ASK_PRESENCE = 3;
 
+    /** In Hocuspocus, the kind of {@link #DENIED} has a token, the request for one, and the answer. */
+    static final int AUTHENTICATION = 2;
+
+    static final int STATELESS = 5;
+    static final int CLOSE = 7;
+    static final int STATUS = 8;
+
     /** Within {@link #SYNC}: the sender's state vector; the receiver answers with the missing updates. */
     static final int STATE_VECTOR = 0;
 
     static final int ANSWER = 1;
     static final int UPDATE = 2;
+
+    private static final int MAX_STATES = 10_000;
 
     private Messages() {}
 
@@ -27,10 +36,33 @@ final class Messages {
     }
 
     static byte[] presence(Map<Long, ClientState> clients) {
+        return new ByteOutput().octet(PRESENCE).part(states(clients)).toBytes();
+    }
+
+    /** Encodes an awareness update. */
+    static ByteOutput states(Map<Long, ClientState> clients) {
         ByteOutput states = new ByteOutput().number(clients.size());
         clients.forEach(
                 (client, state) -> states.number(client).number(state.clock()).string(state.json()));
-        return new ByteOutput().octet(PRESENCE).part(states).toBytes();
+        return states;
+    }
+
+    /** Decodes an awareness update. Of very many states, the first are enough. */
+    static Map<Long, ClientState> statesOf(ByteInput in) {
+        Map<Long, ClientState> states = new HashMap<>();
+        for (int left = Math.min(in.size(), MAX_STATES); left > 0; left--) {
+            states.put(in.number(), new ClientState(in.number(), in.string()));
+        }
+        return states;
+    }
+
+    static byte[] stateless(String text) {
+        return new ByteOutput().octet(STATELESS).string(text).toBytes();
+    }
+
+    /** The answer of a Hocuspocus server to an update. */
+    static byte[] status(boolean isStored) {
+        return new byte[] {STATUS, (byte) (isStored ? 1 : 0)};
     }
 
     static byte[] denied(String reason) {

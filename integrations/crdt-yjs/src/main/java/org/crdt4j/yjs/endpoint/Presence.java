@@ -1,77 +1,120 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.Json;
 import org.jspecify.annotations.Nullable;
 
-/** The users who have a document open, at this node or others, with the latest state of each of their clients. Guarded by its room. */
+/**
+ * The users who have a document open, at this node or others, with the latest state of each of their clients. Guarded by its room.
+ *
+ * <p>y-websocket repeats every state that it receives. So a client belongs to the connection that has sent its highest clock, and those who
+ * have left are remembered for a while.
+ */
 final class Presence {
 
-    private static final int MAX_BYTES = 4_096;
-    private static final int MAX_CLIENTS = 5;
+    private static final int BYTES_OF_A_CLIENT = 200;
+    private static final int REMEMBERED = 1_000;
 
+    private final int maxBytes;
     private final Map<Long, Entry> entries = new HashMap<>();
+    private final Map<YSession, Member> members = new HashMap<>();
+    private final Map<Long, Departure> departed = new LinkedHashMap<>();
+    private long departures;
 
-    /* The session is null if the client is connected to another node. */
-    private record Entry(ClientState state, @Nullable YSession session) {}
+    /* The member is null if the client is connected to another node. */
+    private record Entry(ClientState state, @Nullable Member member) {}
+
+    private record Departure(long clock, long number) {}
+
+    private static final class Member {
+        final YSession session;
+        final long departuresBefore;
+        long bytes;
+        boolean hasSpoken;
+
+        Member(YSession session, long departuresBefore) {
+            this.session = session;
+            this.departuresBefore = departuresBefore;
+        }
+    }
+
+    /** @param maxBytes the size of all states of one connection */
+    Presence(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    void enter(YSession session) {
+        members.put(session, new Member(session, departures));
+    }
 
     /**
-     * Applies the awareness states that a browser sends. Browsers repeat the states of others; only those of their own clients count.
+     * Applies the awareness states that a browser sends. Those beyond its limit are ignored.
      *
+     * @param stale receives the state of a client that has returned with the clock at which the others have removed it
      * @return the new states
      */
-    Map<Long, ClientState> take(byte[] update, YSession sender) {
+    Map<Long, ClientState> take(byte[] update, YSession session, Map<Long, ClientState> stale) {
+        Member sender = members.get(session);
+        if (sender == null) {
+            return Map.of();
+        }
+        Map<Long, ClientState> sent = Messages.statesOf(new ByteInput(update));
+        boolean isIntroduction = !sender.hasSpoken && sent.size() == 1; // a browser begins with its own state
+        sender.hasSpoken = true;
+        sent.entrySet().removeIf(each -> !isNews(each.getKey(), each.getValue(), sender, isIntroduction));
+        sent.values().forEach(state -> Json.read(state.json())); // invalid JSON would throw in every other browser
         Map<Long, ClientState> news = new HashMap<>();
-        ByteInput in = new ByteInput(update);
-        for (int left = in.size(); left > 0; left--) {
-            long client = in.number();
-            ClientState state = new ClientState(in.number(), in.string());
-            if (isNews(state, entries.get(client), sender)) {
-                check(state);
+        sent.forEach((client, state) -> {
+            Entry before = entries.get(client);
+            long replaced = before != null && before.member == sender ? bytesOf(before.state) : 0;
+            if (state.isGone() || sender.bytes - replaced + bytesOf(state) <= maxBytes) {
+                Departure left = departed.get(client);
+                if (isIntroduction && left != null && state.clock() == left.clock) {
+                    stale.put(client, state.gone());
+                }
+                put(client, state, sender);
                 news.put(client, state);
             }
-        }
-        checkCount(news.keySet(), sender);
-        news.forEach((client, state) -> put(client, state, sender));
+        });
         return news;
     }
 
-    private static boolean isNews(ClientState state, @Nullable Entry before, YSession sender) {
-        if (before == null) {
-            return !state.isGone();
-        }
-        if (before.session == null) { // the browser was connected to another node
-            return !state.isGone() && state.clock() > before.state.clock();
-        }
-        return before.session == sender && state.isNewerThan(before.state);
-    }
-
-    private static void check(ClientState state) {
-        if (state.json().length() > MAX_BYTES) {
-            throw new LimitExceededException("a presence state has more than " + MAX_BYTES + " characters");
-        }
-        Json.read(state.json()); // invalid JSON would cause an exception in every other browser
-    }
-
-    private void checkCount(Collection<Long> news, YSession sender) {
-        long known = entries.entrySet().stream()
-                .filter(entry -> entry.getValue().session == sender && !news.contains(entry.getKey()))
-                .count();
-        if (known + news.size() > MAX_CLIENTS) {
-            throw new LimitExceededException("more than " + MAX_CLIENTS + " clients in one connection");
-        }
-    }
-
-    private void put(long client, ClientState state, @Nullable YSession session) {
+    private boolean isNews(long client, ClientState state, Member sender, boolean isIntroduction) {
+        Entry before = entries.get(client);
         if (state.isGone()) {
-            entries.remove(client);
-        } else {
-            entries.put(client, new Entry(state, session));
+            return before != null && before.member == sender && state.isNewerThan(before.state);
+        } else if (bytesOf(state) > maxBytes) {
+            return false;
+        } else if (before == null) {
+            Departure left = departed.get(client);
+            return left == null || state.clock() > left.clock || left.number <= sender.departuresBefore;
+        } else if (before.member != null && !sender.session.maySucceed(before.member.session)) {
+            return false;
+        }
+        return state.clock() > before.state.clock() || (isIntroduction && state.equals(before.state));
+    }
+
+    private static long bytesOf(ClientState state) {
+        return (long) state.json().length() + BYTES_OF_A_CLIENT;
+    }
+
+    private void put(long client, ClientState state, @Nullable Member member) {
+        Entry before = state.isGone() ? entries.remove(client) : entries.put(client, new Entry(state, member));
+        if (before != null && before.member != null) {
+            before.member.bytes -= bytesOf(before.state);
+        }
+        departed.remove(client);
+        if (state.isGone()) {
+            departed.put(client, new Departure(state.clock(), ++departures));
+            if (departed.size() > REMEMBERED) {
+                departed.remove(departed.keySet().iterator().next());
+            }
+        } else if (member != null) {
+            member.bytes += bytesOf(state);
         }
     }
 
@@ -89,7 +132,7 @@ final class Presence {
             if (before == null ? state.isGone() : !state.isNewerThan(before.state)) {
                 return;
             }
-            if (before != null && before.session != null && state.isGone()) {
+            if (before != null && before.member != null && state.isGone()) {
                 contradicted.put(client, before.state);
             } else {
                 put(client, state, null);
@@ -101,13 +144,14 @@ final class Presence {
 
     /** Removes the clients of a session, and returns their final states. */
     Map<Long, ClientState> leave(YSession session) {
+        Member member = members.remove(session);
         Map<Long, ClientState> gone = new HashMap<>();
         entries.forEach((client, entry) -> {
-            if (entry.session == session) {
+            if (member != null && entry.member == member) {
                 gone.put(client, entry.state.gone());
             }
         });
-        entries.keySet().removeAll(gone.keySet());
+        gone.forEach((client, state) -> put(client, state, null));
         return gone;
     }
 

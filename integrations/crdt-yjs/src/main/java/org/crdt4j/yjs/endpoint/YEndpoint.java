@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.crdt4j.replica.Replica;
-import org.crdt4j.yjs.ReplicatedYDocument;
 
 /**
  * Lets browsers edit the documents of a replica: the server side of {@code y-websocket}. It has no sockets and no threads. A web server
@@ -17,27 +13,25 @@ import org.crdt4j.yjs.ReplicatedYDocument;
  * <p>If the replicas of several nodes are synchronised, browsers at different nodes edit the same document, and see each other's names and
  * cursors.
  *
+ * <p>{@link YEditors} needs no adapter of your own, and also serves spaces and Hocuspocus providers.
+ *
  * @param <U> the web server's class for users
  */
 public final class YEndpoint<U> {
 
-    private static final int MAX_MESSAGE_BYTES = 1 << 20;
-    private static final int MESSAGES_IN_A_DOCUMENT = 16;
+    static final LongSupplier CLOCK = System::nanoTime;
 
-    private final Replica replica;
     private final BiFunction<? super String, ? super U, YAccess> access;
-    private final int maxMessageBytes;
-    private final LongSupplier nanoTime;
-    private final Map<String, Room> rooms = new HashMap<>();
+    private final Rooms rooms;
 
     /**
-     * Creates an endpoint that accepts messages of up to 1 MiB, and lets browsers fill documents up to 16 MiB.
+     * Creates an endpoint that lets browsers fill documents up to 16 MiB, even with one message.
      *
      * @param replica holds the documents
      * @param access returns the rights of a user to a document, given its name
      */
     public YEndpoint(Replica replica, BiFunction<? super String, ? super U, YAccess> access) {
-        this(replica, access, MAX_MESSAGE_BYTES);
+        this(replica, access, YLimits.defaults(), CLOCK);
     }
 
     /**
@@ -49,22 +43,17 @@ public final class YEndpoint<U> {
      * Browsers can fill a document up to 16 times this size
      */
     public YEndpoint(Replica replica, BiFunction<? super String, ? super U, YAccess> access, int maxMessageBytes) {
-        this(replica, access, maxMessageBytes, System::nanoTime);
+        this(replica, access, YLimits.ofMessages(maxMessageBytes), CLOCK);
     }
 
     YEndpoint(
             Replica replica,
             BiFunction<? super String, ? super U, YAccess> access,
-            int maxMessageBytes,
+            YLimits limits,
             LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-        this.replica = Objects.requireNonNull(replica, "replica");
+        Objects.requireNonNull(replica, "replica");
         this.access = Objects.requireNonNull(access, "access");
-        this.maxMessageBytes = maxMessageBytes;
-    }
-
-    int maxMessageBytes() {
-        return maxMessageBytes;
+        this.rooms = new Rooms(document -> new ReplicaPlace(replica, document, nanoTime), limits, nanoTime);
     }
 
     /**
@@ -78,18 +67,8 @@ public final class YEndpoint<U> {
      */
     public YSession open(String document, U user, YConnection connection) {
         YAccess allowed = Objects.requireNonNullElse(access.apply(document, user), YAccess.NONE);
-        ReplicatedYDocument named = ReplicatedYDocument.of(replica, document);
-        YSession session;
-        synchronized (rooms) {
-            Room room = rooms.get(document);
-            if (room == null || !room.isOf(named)) {
-                int maxDocumentBytes = (int) Math.min((long) MESSAGES_IN_A_DOCUMENT * maxMessageBytes, 1 << 30);
-                room = new Room(named, new SharedPresence(replica, document, nanoTime), maxDocumentBytes);
-                rooms.put(document, room);
-            }
-            session = new YSession(this, room, connection, allowed);
-            room.sessions.add(session);
-        }
+        YSession.Editor editor = new YSession.Editor(allowed, user, "");
+        YSession session = rooms.enter(document, room -> new YSession(room, connection, Protocol.Y_WEBSOCKET, editor));
         session.begin();
         return session;
     }
@@ -99,11 +78,7 @@ public final class YEndpoint<U> {
      * Call it about ten times per second. It costs almost nothing if there is nothing to send.
      */
     public void resume() {
-        List<Room> open;
-        synchronized (rooms) {
-            open = List.copyOf(rooms.values());
-        }
-        open.forEach(Room::resume);
+        rooms.resume();
     }
 
     /**
@@ -113,19 +88,6 @@ public final class YEndpoint<U> {
      * @return their number
      */
     public int sessions(String document) {
-        synchronized (rooms) {
-            Room room = rooms.get(document);
-            return room == null ? 0 : room.sessions.size();
-        }
-    }
-
-    void leave(Room room, YSession session) {
-        room.leave(session);
-        synchronized (rooms) {
-            if (room.sessions.isEmpty()) {
-                rooms.remove(room.document.name(), room);
-                room.close();
-            }
-        }
+        return rooms.sessions(document);
     }
 }

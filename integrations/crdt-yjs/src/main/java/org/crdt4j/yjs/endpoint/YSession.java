@@ -3,11 +3,13 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.yjs.DeletedDocumentException;
@@ -33,98 +35,159 @@ public final class YSession implements AutoCloseable {
     /** The close code for messages that exceed a limit. */
     public static final int TOO_LARGE = 4413;
 
-    private static final int FAILED = 1011;
-    private static final int LONGEST_REASON = 110;
-    private static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
+    /* Browsers reconnect after these two. */
+    static final int FAILED = 1011;
+    static final int RECONNECT = 1012;
 
-    private final YEndpoint<?> endpoint;
+    static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
+
+    private static final int LONGEST_REASON = 110;
+    private static final int LONGEST_KEYSTROKE = 1_000;
+
+    /* A browser with edits for which there was no room is asked again after this, and a second for each 100 KB. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RETRY_NANOS_A_BYTE = 10_000;
+
+    /** Who is at the browser. The author is the name for the history. */
+    record Editor(YAccess access, @Nullable Object user, String author) {}
+
+    final Outlet outlet;
     private final Room room;
     private final YConnection connection;
-    private volatile YAccess access;
+    private final Protocol protocol;
+    private volatile Editor editor;
 
     /* False until it is known that the browser has no copy of a deleted document of this name. */
     private volatile boolean isAdmitted;
+    private volatile boolean hasAsked;
 
-    /* Guarded by this. The backlog is null if the browser is up to date. */
-    private @Nullable Backlog backlog;
-    private boolean hasAsked;
-    private boolean closed;
+    /* The receipts that the browser's next answer earns: that for the answer itself, and those of refused updates, which it includes. */
+    private final AtomicInteger owed = new AtomicInteger();
+    private volatile byte @Nullable [] lastUpdate;
 
-    YSession(YEndpoint<?> endpoint, Room room, YConnection connection, YAccess access) {
-        this.endpoint = endpoint;
+    /* Whether an update was refused for lack of room, and whether anything has changed since. */
+    private volatile boolean isFull;
+    private volatile boolean mayHaveRoom;
+    private volatile long retryAt;
+
+    YSession(Room room, YConnection connection, Protocol protocol, Editor editor) {
         this.room = room;
         this.connection = connection;
-        this.access = access;
-        this.isAdmitted = room.document.generation() == 0;
+        this.protocol = protocol;
+        this.editor = editor;
+        this.outlet = new Outlet(room, connection, () -> refuse(FAILED, "sending failed"));
+        this.isAdmitted = !room.followsADeletion();
     }
 
     void begin() {
-        if (access == YAccess.NONE) {
+        if (editor.access == YAccess.NONE) {
             refuse(FORBIDDEN, "no access to this document");
             return;
         }
         guard(() -> {
-            send(Messages.sync(Messages.STATE_VECTOR, room.document.read(YDocument::stateVector)));
-            send(room.presence());
+            if (protocol == Protocol.Y_WEBSOCKET) {
+                byte[] question = Messages.sync(Messages.STATE_VECTOR, room.document.read(YDocument::stateVector));
+                room.afterStoring(0, () -> outlet.send(question));
+            }
+            Map<Long, ClientState> present = room.presence();
+            if (!present.isEmpty()) {
+                outlet.send(Messages.presence(present));
+            }
         });
     }
 
     /**
-     * Changes the rights of the user.
+     * Changes the rights of the user. A browser that may write again is asked for the edits that were refused.
      *
      * @param newAccess the new rights; {@link YAccess#NONE} closes the connection
      */
     public void setAccess(YAccess newAccess) {
-        access = Objects.requireNonNull(newAccess, "newAccess");
-        if (newAccess == YAccess.NONE) {
+        Editor before = editor;
+        setEditor(new Editor(Objects.requireNonNull(newAccess, "newAccess"), before.user, before.author));
+    }
+
+    void setEditor(Editor next) {
+        YAccess before = editor.access;
+        editor = next;
+        if (next.access == YAccess.NONE) {
             refuse(FORBIDDEN, "access to this document was revoked");
+        } else if (next.access == YAccess.WRITE && before != YAccess.WRITE) {
+            askAgain();
         }
+    }
+
+    private void askAgain() {
+        if (isAdmitted) {
+            outlet.defer(backlog -> backlog.asks = true);
+            resume();
+        }
+    }
+
+    /** Returns whether this session may take a client over from another. A reader cannot speak for other users. */
+    boolean maySucceed(YSession other) {
+        return editor.access == YAccess.WRITE || Objects.equals(editor.user, other.editor.user);
     }
 
     /**
-     * Handles a binary message of the browser. A message that is invalid or exceeds a limit changes nothing and closes the connection.
+     * Handles a binary message of the browser. One that is invalid or too large changes nothing and closes the connection. Edits for which the
+     * user has no right or the document no room are refused without closing it.
      */
     public void receive(byte[] message) {
-        if (isClosed()) {
-            return;
+        int limit = room.rooms.limits.messageBytes();
+        if (message.length > limit) {
+            refuse(TOO_LARGE, "the message has more than " + limit + " bytes");
+        } else {
+            ByteInput in = new ByteInput(message);
+            guard(() -> take(in.number(), in));
         }
-        if (message.length > endpoint.maxMessageBytes()) {
-            refuse(TOO_LARGE, "the message has more than " + endpoint.maxMessageBytes() + " bytes");
-            return;
-        }
-        guard(() -> take(new ByteInput(message)));
-        resume();
+    }
+
+    /** Handles a message whose kind is read already. */
+    void receive(long kind, ByteInput in) {
+        guard(() -> take(kind, in));
     }
 
     private void guard(Runnable action) {
+        if (outlet.isClosed()) {
+            return;
+        }
         try {
             action.run();
+            outlet.resume(false);
         } catch (DeletedDocumentException deleted) {
-            refuseAsDeleted();
+            end(DELETED);
         } catch (CorruptDataException refusal) {
             refuse(INVALID, String.valueOf(refusal.getMessage()));
         } catch (CrdtException refusal) {
             refuse(TOO_LARGE, String.valueOf(refusal.getMessage()));
         } catch (RuntimeException failure) {
-            LOGGER.log(
-                    Level.ERROR, "serving a browser of the document ''" + room.document.name() + "'' failed", failure);
-            refuse(FAILED, "the server failed");
+            if (!outlet.isClosed()) { // otherwise the document may have been unloaded meanwhile
+                LOGGER.log(Level.ERROR, "serving a browser of the document '" + room.name + "' failed", failure);
+                refuse(FAILED, "the server failed");
+            }
         }
     }
 
-    private void take(ByteInput in) {
-        long kind = in.number();
+    private void take(long kind, ByteInput in) {
         if (kind == Messages.SYNC) {
             sync(in.number(), in.octets());
         } else if (kind == Messages.PRESENCE) {
-            room.takePresence(in.octets(), this);
+            renew(room.takePresence(in.octets(), this));
         } else if (kind == Messages.ASK_PRESENCE) {
             Map<Long, ClientState> all = room.presence();
-            synchronized (this) {
-                backlog().addPresence(all);
-            }
+            outlet.defer(backlog -> backlog.addPresence(all));
         } else {
             throw ByteInput.corrupt("a message of the unknown kind " + kind);
+        }
+    }
+
+    /* A browser that hears of its own removal raises its clock. Otherwise the others would ignore it for up to 15 seconds. */
+    private void renew(Map<Long, ClientState> stale) {
+        if (!stale.isEmpty()) {
+            outlet.send(Messages.presence(stale));
+            if (protocol == Protocol.HOCUSPOCUS) { // y-websocket sends the new state unasked
+                outlet.send(new byte[] {Messages.ASK_PRESENCE});
+            }
         }
     }
 
@@ -133,30 +196,28 @@ public final class YSession implements AutoCloseable {
             request(content);
         } else if (step > Messages.UPDATE) {
             throw ByteInput.corrupt("a sync message of the unknown kind " + step);
-        } else if (!isAdmitted) {
+        } else if (isAdmitted) {
+            update(content, step == Messages.ANSWER);
+        } else if (protocol
+                == Protocol.Y_WEBSOCKET) { // a Hocuspocus provider sends what it has queued, and then all again
             throw ByteInput.corrupt("an update before the state vector");
-        } else if (access == YAccess.WRITE) {
-            room.growth.check(content);
-            room.document.apply(content);
-        } else if (step == Messages.UPDATE && connection.isReady()) {
-            send(Messages.denied("this document is read-only"));
         }
     }
 
     /* Only the first request is answered at once, so that a browser that does not read cannot fill a queue with answers. */
     private void request(byte[] stateVector) {
         if (!isAdmitted && !admit(Messages.clocksOf(stateVector).keySet())) {
-            refuseAsDeleted();
+            refuse(DELETED, "the document was deleted");
             return;
         }
-        synchronized (this) {
-            if (hasAsked) {
-                backlog().request = stateVector;
-                return;
-            }
-            hasAsked = true;
-        }
-        answer(stateVector);
+        boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
+        hasAsked = true;
+        owed.set(1); // as the provider sets its count of unsynchronised changes
+        outlet.defer(backlog -> {
+            backlog.request = stateVector;
+            backlog.asks |= protocol == Protocol.HOCUSPOCUS;
+        });
+        outlet.resume(isUrgent);
     }
 
     /* A copy of the present document shares a client with it; a copy of a deleted one does not. */
@@ -167,62 +228,80 @@ public final class YSession implements AutoCloseable {
         return isAdmitted;
     }
 
-    private void answer(byte[] stateVector) {
-        send(Messages.sync(Messages.ANSWER, room.document.read(document -> document.updateSince(stateVector))));
-    }
-
-    private void send(Map<Long, ClientState> presence) {
-        if (!presence.isEmpty()) {
-            send(Messages.presence(presence));
-        }
-    }
-
-    private void send(byte[] message) {
-        deliver(() -> connection.send(message));
-    }
-
-    /* A socket that is closing may throw an exception. That must not keep a change from the other browsers. */
-    private void deliver(Runnable sending) {
-        try {
-            synchronized (this) {
-                if (!closed) {
-                    sending.run();
-                }
-            }
-        } catch (RuntimeException failure) {
-            LOGGER.log(Level.DEBUG, "sending to a browser failed", failure);
-            refuse(FAILED, "sending failed");
-        }
-    }
-
-    /** Sends an update that begins at these clocks, or records that the browser lacks it. */
-    void sendUpdate(byte[] message, Map<Long, Integer> clocks) {
-        if (isAdmitted) {
-            sendOrDefer(message, deferred -> deferred.addChange(clocks));
-        }
-    }
-
-    /** Sends the message with these awareness states, or records that the browser lacks them. */
-    void sendPresence(byte[] message, Map<Long, ClientState> states) {
-        sendOrDefer(message, deferred -> deferred.addPresence(states));
-    }
-
-    private void sendOrDefer(byte[] message, Consumer<Backlog> defer) {
-        deliver(() -> {
-            if (backlog == null && connection.isReady()) {
-                connection.send(message);
+    private void update(byte[] update, boolean isAnswer) {
+        Editor sender = editor;
+        if (room.place.closeCode() != 0) {
+            end(room.place.closeCode());
+        } else if (sender.access != YAccess.WRITE) {
+            if (isAnswer && protocol == Protocol.HOCUSPOCUS && !room.document.read(present -> present.isNews(update))) {
+                acknowledge(true);
             } else {
-                defer.accept(backlog());
+                deny(isAnswer, "this document is read-only");
             }
-        });
-        resume();
+        } else if (hasRoom(update, isAnswer)) {
+            lastUpdate = protocol == Protocol.HOCUSPOCUS && update.length <= LONGEST_KEYSTROKE ? update : null;
+            room.place.apply(room.document, update, sender.author);
+            acknowledge(isAnswer);
+        } else {
+            deny(isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
+        }
     }
 
-    private Backlog backlog() {
-        if (backlog == null) {
-            backlog = new Backlog();
+    /* After a refusal, later insertions could only wait for the missing one. They come again with the next answer. */
+    private boolean hasRoom(byte[] update, boolean isAnswer) {
+        if (isFull && !isAnswer) {
+            mayHaveRoom = true;
+            return Growth.onlyDeletes(update) && room.growth.admits(update);
         }
-        return backlog;
+        boolean hasRoom = room.growth.admits(update);
+        if (!hasRoom) {
+            retryAt = room.rooms.nanoTime.getAsLong() + RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length;
+            mayHaveRoom = false;
+            if (!isFull) {
+                LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' is full: edits are refused");
+            }
+        }
+        isFull = !hasRoom;
+        return hasRoom;
+    }
+
+    private void acknowledge(boolean isAnswer) {
+        if (protocol == Protocol.HOCUSPOCUS) {
+            int count = isAnswer ? owed.getAndSet(0) : 1;
+            room.afterStoring(0, () -> outlet.sendReceipts(count));
+        }
+    }
+
+    private void deny(boolean isAnswer, String reason) {
+        if (protocol == Protocol.HOCUSPOCUS) {
+            owed.addAndGet(isAnswer ? 0 : 1);
+            outlet.sendIfReady(Messages.status(false));
+        } else if (!isAnswer) {
+            outlet.sendIfReady(Messages.denied(reason));
+        }
+    }
+
+    /** Sends a stored change. The author gets it too, unless it gets a receipt for exactly this update. */
+    void sendUpdate(byte[] message, Map<Long, Integer> clocks) {
+        if (isFull) {
+            mayHaveRoom = true;
+        }
+        if (isAdmitted && !endsWith(message, lastUpdate)) {
+            outlet.sendUpdate(message, clocks);
+        }
+    }
+
+    private static boolean endsWith(byte[] message, byte @Nullable [] update) {
+        int start = update == null ? -1 : message.length - update.length;
+        return update != null
+                && start == (update.length < 128 ? 3 : 4)
+                && Arrays.equals(message, start, message.length, update, 0, update.length);
+    }
+
+    void sendStateless(byte[] message) {
+        if (protocol == Protocol.HOCUSPOCUS) {
+            outlet.send(message);
+        }
     }
 
     /**
@@ -230,68 +309,44 @@ public final class YSession implements AutoCloseable {
      * is writable again, or use {@link YEndpoint#resume}.
      */
     public void resume() {
-        guard(() -> {
-            Backlog missing = takeBacklog();
-            if (missing != null) {
-                catchUp(missing);
-            }
-        });
+        guard(() -> {});
     }
 
-    private synchronized @Nullable Backlog takeBacklog() {
-        Backlog missing = backlog;
-        if (missing == null || closed || !connection.isReady()) {
-            return null;
+    void tick(long now) {
+        if (isFull && mayHaveRoom && now - retryAt >= 0) {
+            mayHaveRoom = false;
+            retryAt = now + RETRY_NANOS;
+            askAgain();
         }
-        backlog = null;
-        return missing;
+        resume();
+        outlet.keepAlive(now);
     }
 
-    private void catchUp(Backlog missing) {
-        Map<Long, Integer> clocks = missing.clocks;
-        if (missing.request != null) {
-            answer(missing.request);
+    /** Closes the connection because the room has ended. A browser that has not seen the deleted document may try the next one. */
+    void end(int code) {
+        if (code == DELETED && outlet.isSynchronised()) {
+            refuse(DELETED, "the document was deleted");
+        } else {
+            refuse(RECONNECT, "the document is loaded again");
         }
-        if (clocks != null) {
-            byte[] update = room.document.read(
-                    document -> document.updateSince(Messages.lower(document.stateVector(), clocks)));
-            send(Messages.sync(Messages.UPDATE, update));
-        }
-        send(missing.presence);
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
-    }
-
-    void refuseAsDeleted() {
-        refuse(DELETED, "the document was deleted");
-    }
-
-    private void refuse(int code, String reason) {
-        if (end()) {
+    void refuse(int code, String reason) {
+        if (outlet.close()) {
             try {
                 connection.close(code, reason.length() > LONGEST_REASON ? reason.substring(0, LONGEST_REASON) : reason);
             } catch (RuntimeException failure) {
                 LOGGER.log(Level.DEBUG, "closing the connection of a browser failed", failure);
             }
-            endpoint.leave(room, this);
+            room.leave(this);
         }
-    }
-
-    /* returns whether the session was open */
-    private synchronized boolean end() {
-        boolean wasOpen = !closed;
-        closed = true;
-        backlog = null;
-        return wasOpen;
     }
 
     /** Ends the session after the socket was closed, and removes the user for the others. Further calls have no effect. */
     @Override
     public void close() {
-        if (end()) {
-            endpoint.leave(room, this);
+        if (outlet.close()) {
+            room.leave(this);
         }
     }
 }

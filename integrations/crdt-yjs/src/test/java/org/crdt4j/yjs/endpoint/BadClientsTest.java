@@ -76,7 +76,8 @@ final class BadClientsTest {
         for (int i = 0; i < 30; i++) {
             bad.type("x".repeat(MESSAGE - 100));
         }
-        assertEquals(YSession.TOO_LARGE, bad.closeCode);
+        assertEquals(0, bad.closeCode);
+        assertEquals("this document is full", bad.denied.get(0));
         int size = ReplicatedYDocument.of(replica, "page").read(YDocument::encode).length;
         assertTrue(size > 15 * MESSAGE && size <= 17 * MESSAGE, size + " bytes");
         ann.document.text("notes").delete(0, ann.text().length());
@@ -87,8 +88,8 @@ final class BadClientsTest {
 
     @Test
     void updateWithManyForgedClients_isRefused() {
-        ByteOutput update = new ByteOutput().number(1_001);
-        for (int client = 0; client < 1_001; client++) {
+        ByteOutput update = new ByteOutput().number(20_001);
+        for (int client = 0; client < 20_001; client++) {
             update.number(1)
                     .number(client)
                     .number(0)
@@ -97,8 +98,9 @@ final class BadClientsTest {
                     .string("notes")
                     .string("x");
         }
-        bad.session().receive(Messages.sync(Messages.UPDATE, update.number(0).toBytes()));
-        assertEquals(YSession.TOO_LARGE, bad.closeCode);
+        Browser forger = Browser.open(new YEndpoint<>(replica, (document, user) -> YAccess.WRITE), "page", "eve");
+        forger.session().receive(Messages.sync(Messages.UPDATE, update.number(0).toBytes()));
+        assertEquals(YSession.TOO_LARGE, forger.closeCode);
         assertEquals("", ann.text());
     }
 

@@ -31,7 +31,7 @@ final class SharedPresenceTest {
     }
 
     private YEndpoint<String> endpoint(Replica replica) {
-        return new YEndpoint<>(replica, (document, user) -> YAccess.WRITE, 10_000, () -> now);
+        return new YEndpoint<>(replica, (document, user) -> YAccess.WRITE, YLimits.defaults(), () -> now);
     }
 
     @AfterEach

@@ -91,8 +91,6 @@ final class YEndpointTest {
         assertEquals("Hello", ann.text());
         reader.session().setAccess(YAccess.WRITE);
         reader.type("y");
-        reader.sent.add(Messages.sync(Messages.STATE_VECTOR, new byte[] {0}));
-        reader.talk();
         assertEquals("Helloxy", ann.text());
         ann.session().setAccess(YAccess.NONE);
         assertEquals(YSession.FORBIDDEN, ann.closeCode);
@@ -155,7 +153,6 @@ final class YEndpointTest {
         assertCloses(YSession.INVALID, new byte[] {9});
         assertCloses(YSession.INVALID, new byte[0]);
         assertCloses(YSession.INVALID, presence(7, "{\"name\""));
-        assertCloses(YSession.TOO_LARGE, presence(7, '"' + "x".repeat(5_000) + '"'));
         assertCloses(YSession.TOO_LARGE, new byte[20_000]);
         YDocument large = new YDocument();
         large.text("notes").insert(0, "x".repeat(20_000));
@@ -178,12 +175,13 @@ final class YEndpointTest {
     }
 
     @Test
-    void floodOfClients_isRefused() {
+    void floodOfClients_costsOnlyTheirAwareness() {
         Browser hostile = open(YAccess.WRITE);
-        for (int client = 0; client < 6; client++) {
-            assertEquals(0, hostile.closeCode);
+        for (int client = 0; client < 400; client++) {
             hostile.say(client, 1, "{}");
         }
-        assertEquals(YSession.TOO_LARGE, hostile.closeCode);
+        hostile.type("Hello");
+        assertEquals("Hello", onServer());
+        assertEquals(60_000 / 202, open(YAccess.READ).present.size());
     }
 }

@@ -73,7 +73,10 @@ final class YWebsocketTest {
     private static YEndpoint<String> endpoint(Replica replica) {
         AtomicLong clock = new AtomicLong();
         return new YEndpoint<>(
-                replica, (name, user) -> YAccess.WRITE, 1 << 20, () -> clock.addAndGet(SharedPresence.PAUSE_NANOS));
+                replica,
+                (name, user) -> YAccess.WRITE,
+                YLimits.defaults(),
+                () -> clock.addAndGet(SharedPresence.PAUSE_NANOS));
     }
 
     private static void check(RealYjs yjs, int seed) {

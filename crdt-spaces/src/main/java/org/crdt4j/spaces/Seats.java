@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.store.Store;
+
+/** What the server for editors needs of open spaces. Thread-safe. */
+@InternalApi
+public final class Seats {
+
+    private static final byte EDITORS = 3;
+    private static final int HEADER_BYTES = 1 + Long.BYTES;
+
+    /** The most bytes in a signal. */
+    public static final int MAX_SIGNAL_BYTES = Store.MAX_SIGNAL_BYTES - HEADER_BYTES;
+
+    private final Engine engine;
+    private final long sender = ThreadLocalRandom.current().nextLong();
+
+    /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
+    public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
+        engine = spaces.engine;
+        engine.settings.configurations().add(replica -> replica.type(type));
+    }
+
+    /** Loads a space with all that the store has now, and keeps it until the seat is closed. */
+    public Seat take(String space) {
+        Caller.checkOutside("serving a space");
+        engine.reader.refresh(Store.checkName(space));
+        return new Seat(engine.cache.acquire(space));
+    }
+
+    /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */
+    public void signal(String space, byte[] data) {
+        ByteBuffer signal = ByteBuffer.allocate(HEADER_BYTES + data.length);
+        engine.signals.send(space, signal.put(EDITORS).putLong(sender).put(data).array());
+    }
+
+    /** Calls a listener with the signals of other instances. It must not block. */
+    public Subscription onSignal(BiConsumer<String, byte[]> listener) {
+        return engine.signals.listen(EDITORS, (space, data) -> {
+            if (data.length >= HEADER_BYTES && ByteBuffer.wrap(data).getLong(1) != sender) {
+                listener.accept(space, Arrays.copyOfRange(data, HEADER_BYTES, data.length));
+            }
+        });
+    }
+
+    /**
+     * One replica of a space. Unlike a handle it never moves to another, so a confirmation is always about the data that was read here.
+     * Close it soon after it {@linkplain #isOver is over}.
+     */
+    @InternalApi
+    public static final class Seat implements AutoCloseable {
+
+        private final Resident resident;
+        private final AtomicBoolean isClosed = new AtomicBoolean();
+
+        private Seat(Resident resident) {
+            this.resident = resident;
+        }
+
+        /** {@return the replica, to read it and to listen} */
+        public Replica replica() {
+            return resident.replica;
+        }
+
+        /** {@return how often the space was deleted} */
+        public int generation() {
+            return resident.generation();
+        }
+
+        /** {@return whether the replica has accepted all of the log that it has read} */
+        public boolean isWhole() {
+            return !resident.isBehind();
+        }
+
+        /** {@return whether the process was fenced, the space deleted, or the spaces closed} */
+        public boolean isOver() {
+            return resident.isStale();
+        }
+
+        /** {@return whether it is known that the space was deleted} */
+        public boolean isDeleted() {
+            return resident.isDeleted();
+        }
+
+        /**
+         * Makes one event in the name of a user.
+         *
+         * @param author a {@linkplain Store#checkName valid name}
+         * @param change returns whether it has made the event. It runs its argument within the update, under the lock of the replica
+         */
+        public boolean change(String author, Predicate<Runnable> change) {
+            long[] event = {0};
+            boolean isMade = false;
+            try {
+                isMade = change.test(() -> {
+                    event[0] = resident.replica.version().get(resident.replica.id()) + 1;
+                    resident.unconfirmed.sign(event[0], author);
+                });
+                return isMade;
+            } finally {
+                if (!isMade) {
+                    resident.unconfirmed.unsign(event[0], author);
+                }
+                resident.settle();
+            }
+        }
+
+        /** {@return a future that completes when the store has all changes so far, and fails if it never will} */
+        public CompletableFuture<Void> confirmation() {
+            return resident.confirmation();
+        }
+
+        /** Lets the space be unloaded within a second, unless it is used otherwise. */
+        @Override
+        public void close() {
+            if (!isClosed.getAndSet(true)) {
+                resident.engine.cache.releaseIdle(resident);
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.yjs.ReplicatedYDocument;
+
+/** Where the document of a room is kept, and how the room reaches those of other processes. Thread-safe. */
+interface Place {
+
+    /** Returns the handle of the name, whatever its generation. */
+    ReplicatedYDocument named();
+
+    /** Returns whether the document has what is stored elsewhere. Until then no browser is told that it is synchronised. */
+    boolean isLoaded();
+
+    /** Returns whether the space around the document was ever deleted. */
+    boolean wasDeleted();
+
+    /** Returns the close code for the browsers once this place can store nothing more; 0 until then. */
+    int closeCode();
+
+    /** Applies the update of a user to a handle of the document. */
+    void apply(ReplicatedYDocument document, byte[] update, String author);
+
+    /** Returns a future that completes when all that was applied or read so far is stored. */
+    CompletableFuture<Void> stored();
+
+    /** Registers the listener for the states of clients at other processes. */
+    Subscription onPresence(Consumer<Map<Long, ClientState>> listener);
+
+    /** Sends the states of this process's clients to the others, at once or a moment later. */
+    void share(Map<Long, ClientState> news);
+
+    /** Does what is due. */
+    void resume();
+
+    /** Sends the last states, and lets the document be unloaded. */
+    void close();
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.yjs.ReplicatedYDocument;
+
+/** A document as an object of a replica. Its storage has a change before the mutator returns, and before listeners hear of it. */
+final class ReplicaPlace implements Place {
+
+    private static final CompletableFuture<Void> STORED = CompletableFuture.completedFuture(null);
+
+    private final Replica replica;
+    private final ReplicatedYDocument named;
+    private final SharedPresence shared;
+
+    ReplicaPlace(Replica replica, String object, LongSupplier nanoTime) {
+        this.replica = replica;
+        this.named = ReplicatedYDocument.of(replica, object);
+        this.shared = new SharedPresence(replica, object, nanoTime);
+    }
+
+    @Override
+    public ReplicatedYDocument named() {
+        return named;
+    }
+
+    @Override
+    public boolean isLoaded() {
+        return replica.succession().hasData();
+    }
+
+    @Override
+    public boolean wasDeleted() {
+        return false;
+    }
+
+    @Override
+    public int closeCode() {
+        return 0;
+    }
+
+    @Override
+    public void apply(ReplicatedYDocument document, byte[] update, String author) {
+        document.apply(update);
+    }
+
+    @Override
+    public CompletableFuture<Void> stored() {
+        return STORED;
+    }
+
+    @Override
+    public Subscription onPresence(Consumer<Map<Long, ClientState>> listener) {
+        return shared.onChange(listener);
+    }
+
+    @Override
+    public void share(Map<Long, ClientState> news) {
+        shared.send(news);
+    }
+
+    @Override
+    public void resume() {
+        shared.resume();
+    }
+
+    @Override
+    public void close() {
+        shared.finish();
+    }
+}

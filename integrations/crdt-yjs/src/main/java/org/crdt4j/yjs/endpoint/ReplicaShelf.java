@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.function.LongSupplier;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.yjs.ReplicatedYDocument;
+
+/** Documents as objects of one replica. */
+final class ReplicaShelf implements Shelf {
+
+    private final Replica replica;
+    private final String prefix;
+    private final Rooms rooms;
+
+    ReplicaShelf(Replica replica, String prefix, YLimits limits, LongSupplier nanoTime) {
+        this.replica = replica;
+        this.prefix = prefix;
+        this.rooms = new Rooms(name -> new ReplicaPlace(replica, prefix + name, nanoTime), limits, nanoTime);
+    }
+
+    @Override
+    public Rooms rooms() {
+        return rooms;
+    }
+
+    @Override
+    public ReplicatedYDocument document(String name) {
+        return ReplicatedYDocument.of(replica, prefix + name);
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The documents that are open here. The first editor loads a document, and only those of the same one wait for that. Thread-safe. */
+final class Rooms {
+
+    final YLimits limits;
+    final LongSupplier nanoTime;
+    private final Function<String, Place> places;
+    private final Map<String, CompletableFuture<Room>> byName = new ConcurrentHashMap<>();
+
+    /* also those whose name has a new room already */
+    private final Set<Room> open = ConcurrentHashMap.newKeySet();
+
+    Rooms(Function<String, Place> places, YLimits limits, LongSupplier nanoTime) {
+        this.places = places;
+        this.limits = limits;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Adds a session to the room of a document, which is opened if necessary. */
+    YSession enter(String name, Function<Room, YSession> sessions) {
+        while (true) {
+            CompletableFuture<Room> mine = new CompletableFuture<>();
+            CompletableFuture<Room> present = byName.putIfAbsent(name, mine);
+            if (present == null) {
+                return openRoom(name, mine, sessions);
+            }
+            Room room = await(present);
+            YSession session = room.isCurrent() ? room.enter(sessions) : null;
+            if (session != null) {
+                return session;
+            }
+            byName.remove(name, present);
+        }
+    }
+
+    private YSession openRoom(String name, CompletableFuture<Room> future, Function<Room, YSession> sessions) {
+        Place place = null;
+        try {
+            place = places.apply(name);
+            Room room = new Room(name, place, this, () -> byName.remove(name, future));
+            YSession session = room.enterFirst(sessions);
+            open.add(room);
+            future.complete(room);
+            return session;
+        } catch (RuntimeException | Error failure) {
+            byName.remove(name, future);
+            future.completeExceptionally(failure);
+            if (place != null) {
+                place.close();
+            }
+            throw failure;
+        }
+    }
+
+    private static Room await(CompletableFuture<Room> loading) {
+        try {
+            return loading.join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+    }
+
+    /** Returns the room of a document if it is open; does not wait for one that is being opened. */
+    @Nullable
+    Room find(String name) {
+        CompletableFuture<Room> room = byName.get(name);
+        return room == null || !room.isDone() || room.isCompletedExceptionally() ? null : room.join();
+    }
+
+    int sessions(String name) {
+        Room room = find(name);
+        return room == null ? 0 : room.sessions.size();
+    }
+
+    void resume() {
+        open.removeIf(room -> !room.resume());
+    }
+
+    void closed(Room room) {
+        open.remove(room);
+    }
+}

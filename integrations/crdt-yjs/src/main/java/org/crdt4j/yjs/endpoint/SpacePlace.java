@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.Seats;
+import org.crdt4j.yjs.ReplicatedYDocument;
+
+/**
+ * A document as a space of its own. The room ends with the replica of the space: after a fence its browsers reconnect, and so send again what
+ * was not stored.
+ */
+final class SpacePlace implements Place {
+
+    /** The name of the document in its space. */
+    static final String OBJECT = "document";
+
+    private final Seats.Seat seat;
+    private final ReplicatedYDocument named;
+    private final SignalledPresence presence;
+    private final Supplier<Subscription> signals;
+
+    /** @param signals begins to pass the signals of other processes to the presence */
+    SpacePlace(Seats.Seat seat, SignalledPresence presence, Supplier<Subscription> signals) {
+        this.seat = seat;
+        this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
+        this.presence = presence;
+        this.signals = signals;
+    }
+
+    @Override
+    public ReplicatedYDocument named() {
+        return named;
+    }
+
+    @Override
+    public boolean isLoaded() {
+        return seat.isWhole();
+    }
+
+    @Override
+    public boolean wasDeleted() {
+        return seat.generation() > 0;
+    }
+
+    @Override
+    public int closeCode() {
+        if (!seat.isOver()) {
+            return 0;
+        }
+        return seat.isDeleted() ? YSession.DELETED : YSession.RECONNECT;
+    }
+
+    @Override
+    public void apply(ReplicatedYDocument document, byte[] update, String author) {
+        seat.change(author, sign -> document.apply(update, sign));
+    }
+
+    @Override
+    public CompletableFuture<Void> stored() {
+        return seat.confirmation();
+    }
+
+    @Override
+    public Subscription onPresence(Consumer<Map<Long, ClientState>> listener) {
+        presence.setListener(listener);
+        Subscription listening = signals.get();
+        presence.greet();
+        return listening;
+    }
+
+    @Override
+    public void share(Map<Long, ClientState> news) {
+        presence.send(news);
+    }
+
+    @Override
+    public void resume() {
+        presence.resume();
+    }
+
+    @Override
+    public void close() {
+        presence.finish();
+        seat.close();
+    }
+}

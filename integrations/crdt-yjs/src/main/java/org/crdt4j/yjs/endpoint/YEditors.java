@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the editors of browsers, through y-websocket and the Hocuspocus provider at the same address. {@code YServer} of {@code crdt-server}
+ * gives it a port, and a {@link org.crdt4j.spaces.servlet.SocketServlet} a path in your web server. Thread-safe.
+ *
+ * <p>Other browsers see an edit, and its author gets the acknowledgement, only when it is stored.
+ */
+public final class YEditors implements SocketEndpoint, AutoCloseable {
+
+    final Rooms rooms;
+
+    /** The sockets that have not been granted a document yet. */
+    final Set<EditorSocket> strangers = ConcurrentHashMap.newKeySet();
+
+    private final Shelf shelf;
+    private final String prefix;
+    private final Function<? super YRequest, ? extends @Nullable YGrant> access;
+    private final Consumer<? super YMessage> onStateless;
+    private final Set<Visit> visits = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosed;
+
+    private YEditors(Builder settings, Function<? super YRequest, ? extends @Nullable YGrant> access) {
+        this.shelf = settings.shelves.apply(settings);
+        this.rooms = shelf.rooms();
+        this.prefix = settings.prefix;
+        this.access = access;
+        this.onStateless = settings.onStateless;
+    }
+
+    /**
+     * Returns a builder for documents that are spaces: loaded for the first editor and unloaded after the last. The document {@code notes} is
+     * the object {@code document} of the space {@code doc/notes}.
+     */
+    public static Builder builder(Spaces spaces) {
+        Objects.requireNonNull(spaces, "spaces");
+        return new Builder(settings -> new SpaceShelf(spaces, settings.prefix, settings.limits, settings.nanoTime));
+    }
+
+    /** Returns a builder for documents that are objects of a replica, and so all in memory. The document {@code notes} is {@code doc/notes}. */
+    public static Builder builder(Replica replica) {
+        Objects.requireNonNull(replica, "replica");
+        return new Builder(settings -> new ReplicaShelf(replica, settings.prefix, settings.limits, settings.nanoTime));
+    }
+
+    /**
+     * Returns a handle of a document, whether or not a browser has it open.
+     *
+     * @param name the name that pages give to their provider
+     * @throws IllegalArgumentException if it is empty, not printable, or has more than 200 characters with the prefix
+     */
+    public ReplicatedYDocument document(String name) {
+        return shelf.document(checkName(name));
+    }
+
+    /** Returns how many editors have a document open at this process. */
+    public int sessions(String document) {
+        return rooms.sessions(document);
+    }
+
+    /** Asks the access function again for all editors at this process, on the calling thread. */
+    public void accessChanged() {
+        visits.forEach(visit -> visit.check(false));
+    }
+
+    /** Asks the access function again for the editors of a document at this process, on the calling thread. */
+    public void accessChanged(String document) {
+        visits.stream().filter(visit -> visit.document.equals(document)).forEach(visit -> visit.check(false));
+    }
+
+    /**
+     * Sends a stateless message to the Hocuspocus providers that have a document open: at all processes with spaces, at this one with a replica.
+     * It is not stored, and may get lost between processes.
+     *
+     * @throws IllegalArgumentException with spaces, if the text has more than 65,000 bytes
+     */
+    public void broadcast(String document, String text) {
+        shelf.broadcast(checkName(document), Objects.requireNonNull(text, "text"));
+        Room room = rooms.find(document);
+        if (room != null) {
+            room.broadcast(text);
+        }
+    }
+
+    @Override
+    public SocketSession open(Handshake handshake, SocketConnection connection) {
+        EditorSocket socket = new EditorSocket(this, handshake, connection);
+        strangers.add(socket);
+        return socket;
+    }
+
+    @Override
+    public void tick() {
+        rooms.resume();
+        long now = rooms.nanoTime.getAsLong();
+        visits.forEach(visit -> visit.tick(now));
+        strangers.forEach(socket -> socket.tick(now));
+    }
+
+    /** Disconnects all editors, with a code after which they reconnect. The spaces or the replica stay open. */
+    @Override
+    public void close() {
+        isClosed = true;
+        visits.forEach(visit -> visit.end(YSession.RECONNECT, "the server stops"));
+        shelf.close();
+    }
+
+    private String checkName(String document) {
+        if (document.isEmpty()) {
+            throw new IllegalArgumentException("the name of a document is empty");
+        }
+        Store.checkName(prefix + document);
+        return document;
+    }
+
+    boolean isName(String document) {
+        try {
+            checkName(document);
+            return true;
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    /* returns false if this is closed */
+    boolean add(Visit visit) {
+        visits.add(visit);
+        return !isClosed;
+    }
+
+    void remove(Visit visit) {
+        visits.remove(visit);
+    }
+
+    YGrant grant(YRequest request) {
+        YGrant grant = access.apply(request);
+        return grant == null ? YGrant.none() : grant;
+    }
+
+    void tell(YMessage message) {
+        try {
+            onStateless.accept(message);
+        } catch (RuntimeException failure) {
+            YSession.LOGGER.log(Level.ERROR, "the listener for stateless messages failed", failure);
+        }
+    }
+
+    /** The settings of the editors. Only the access has to be set. */
+    public static final class Builder {
+
+        private final Function<Builder, Shelf> shelves;
+        private @Nullable Function<? super YRequest, ? extends @Nullable YGrant> access;
+        private Consumer<? super YMessage> onStateless = message -> {};
+        private YLimits limits = YLimits.defaults();
+        private String prefix = "doc/";
+
+        /* set by tests */
+        LongSupplier nanoTime = YEndpoint.CLOCK;
+
+        private Builder(Function<Builder, Shelf> shelves) {
+            this.shelves = shelves;
+        }
+
+        /**
+         * Sets who may open which document.
+         *
+         * @param function called for each document on each connection, before it is loaded, and for each new token. It may block. If it
+         *     throws, the browser tries again later
+         */
+        public Builder access(Function<? super YRequest, ? extends @Nullable YGrant> function) {
+            access = Objects.requireNonNull(function, "access");
+            return this;
+        }
+
+        /** Sets what editors may send. */
+        public Builder limits(YLimits newLimits) {
+            limits = Objects.requireNonNull(newLimits, "limits");
+            return this;
+        }
+
+        /** Sets what precedes the name of a document in that of its space or object, {@code doc/} by default. Browsers reach no others. */
+        public Builder prefix(String newPrefix) {
+            Store.checkName(newPrefix + "x");
+            prefix = Objects.requireNonNull(newPrefix, "prefix");
+            return this;
+        }
+
+        /** Sets the listener for stateless messages. It is called on the thread of the sender's socket. */
+        public Builder onStateless(Consumer<? super YMessage> listener) {
+            onStateless = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Creates the editors.
+         *
+         * @throws IllegalStateException if the access is not set
+         */
+        public YEditors build() {
+            if (access == null) {
+                throw new IllegalStateException(
+                        "say who may open documents: call access(...), with request -> YGrant.write(\"anonymous\") for everybody");
+            }
+            return new YEditors(this, access);
+        }
+    }
+}

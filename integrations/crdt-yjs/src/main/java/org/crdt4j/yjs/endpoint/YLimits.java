@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+/** What editors may send. Immutable. */
+public final class YLimits {
+
+    private static final int LARGEST_DOCUMENT = 1 << 30;
+    private static final YLimits DEFAULTS = new YLimits(16 << 20, 0, 60_000, 100);
+
+    private final int documentBytes;
+
+    /* 0 if it follows from the size of documents */
+    private final int messageBytes;
+
+    private final int awarenessBytes;
+    private final int documentsPerSocket;
+
+    private YLimits(int documentBytes, int messageBytes, int awarenessBytes, int documentsPerSocket) {
+        this.documentBytes = documentBytes;
+        this.messageBytes = messageBytes;
+        this.awarenessBytes = awarenessBytes;
+        this.documentsPerSocket = documentsPerSocket;
+    }
+
+    /** {@return documents of 16 MiB, 60,000 bytes of awareness, and 100 documents on a socket} */
+    public static YLimits defaults() {
+        return DEFAULTS;
+    }
+
+    /** Returns the limits of a {@link YEndpoint} with a given size of messages. */
+    static YLimits ofMessages(int bytes) {
+        int document = (int) Math.min(16L * bytes, LARGEST_DOCUMENT);
+        return new YLimits(document, bytes, DEFAULTS.awarenessBytes, DEFAULTS.documentsPerSocket);
+    }
+
+    /**
+     * Sets up to which encoded size editors can fill a document. A message may be an eighth larger, so that a whole document fits.
+     *
+     * @param bytes at most 1 GiB; more than 48 MiB need a codec with a higher limit for messages
+     */
+    public YLimits withDocumentBytes(int bytes) {
+        if (bytes > LARGEST_DOCUMENT) {
+            throw new IllegalArgumentException("a document has at most 1 GiB, not " + bytes + " bytes");
+        }
+        return new YLimits(positive(bytes), 0, awarenessBytes, documentsPerSocket);
+    }
+
+    /** Sets how much awareness one connection may keep in a document. A state beyond that is ignored. */
+    public YLimits withAwarenessBytes(int bytes) {
+        return new YLimits(documentBytes, messageBytes, positive(bytes), documentsPerSocket);
+    }
+
+    /** Sets how many documents a Hocuspocus provider may open on one socket. */
+    public YLimits withDocumentsPerSocket(int count) {
+        return new YLimits(documentBytes, messageBytes, awarenessBytes, positive(count));
+    }
+
+    private static int positive(int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("a limit must be 1 or more, not " + limit);
+        }
+        return limit;
+    }
+
+    /** {@return the size up to which editors can fill a document} */
+    public int documentBytes() {
+        return documentBytes;
+    }
+
+    /** {@return how much awareness one connection may keep in a document} */
+    public int awarenessBytes() {
+        return awarenessBytes;
+    }
+
+    /** {@return how many documents may be open on one socket} */
+    public int documentsPerSocket() {
+        return documentsPerSocket;
+    }
+
+    /* Awareness beyond its limit is ignored, so it has to arrive even where documents are small. */
+    int messageBytes() {
+        return messageBytes != 0 ? messageBytes : Math.max(1 << 20, documentBytes + documentBytes / 8);
+    }
+
+    @Override
+    public String toString() {
+        return "YLimits[documentBytes=" + documentBytes + ", awarenessBytes=" + awarenessBytes + ", documentsPerSocket="
+                + documentsPerSocket + "]";
+    }
+}
