@@ -190,7 +190,7 @@ class GrowOnlyCounterTest {
         Tally before = dublin.state();
         dublin.compact(VersionVector.of(ReplicaId.of(1), 9));
         assertEquals(before, dublin.state());
-        assertThrows(NullPointerException.class, () -> dublin.compact(null));
+        assertThrows(NullPointerException.class, () -> dublin.compact((VersionVector) null));
     }
 
     @Test
