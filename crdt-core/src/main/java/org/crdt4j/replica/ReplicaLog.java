@@ -1,17 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -21,6 +28,7 @@ import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.message.RowFilter;
 import org.crdt4j.replica.past.Restoring;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
@@ -106,6 +114,32 @@ public final class ReplicaLog {
     /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */
     public long heap() {
         return lock.reading(() -> HeapSize.of(state));
+    }
+
+    /** Returns how long a silent replica holds up compaction with some settings; empty if they switch it off. */
+    public static Optional<Duration> compactionPatience(ReplicaBuilder settings) {
+        return settings.compactsAutomatically
+                ? Optional.of(Duration.ofMillis(settings.patienceMillis))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the whole state with only some of the application's objects, to split a log. The receiver must be empty, and must never get the
+     * other objects.
+     *
+     * @throws CrdtException if an object cannot be read here
+     */
+    public Iterator<byte[]> messagesOf(Predicate<String> names) {
+        List<Refusal> kept = replica.unreadable();
+        if (!kept.isEmpty()) {
+            throw kept.get(0).reason(); // its messages cannot be told from those of other objects
+        }
+        RowFilter filter = new RowFilter(name -> ObjectNames.isInternal(name) || names.test(name));
+        Iterator<byte[]> whole = replica.messagesSince(VersionVector.empty());
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(whole, Spliterator.ORDERED), false)
+                .flatMap(bytes -> Stream.ofNullable(filter.apply(decode(bytes))))
+                .map(message -> state.codec().encode(MessageFormat.INSTANCE, message))
+                .iterator();
     }
 
     /** Returns the sorted names of the application's objects in some messages. Takes no lock, and decodes no content. */
