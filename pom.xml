@@ -66,8 +66,8 @@
 
     <!-- The share of their random cases that tests run, see org.crdt4j.house.Scale. The profile "full" runs all. -->
     <crdt4j.scale>0.3</crdt4j.scale>
-    <!-- Tags of tests. The profile "full" runs the slow ones, and "browser" those that need Chromium. -->
-    <tests.excluded>browser | slow</tests.excluded>
+    <!-- Tags of tests. The profile "full" runs the slow ones, "thorough" and "browser" those with their names. -->
+    <tests.excluded>browser | slow | thorough</tests.excluded>
 
     <!-- The compiler checks Javadoc comments in every build; -Dmaven.javadoc.skip=false also makes the jars. -->
     <doclint>all/protected,-missing</doclint>
@@ -711,7 +711,7 @@
       </modules>
       <properties>
         <crdt4j.scale>1</crdt4j.scale>
-        <tests.excluded>browser</tests.excluded>
+        <tests.excluded>browser | thorough</tests.excluded>
       </properties>
       <build>
         <pluginManagement>

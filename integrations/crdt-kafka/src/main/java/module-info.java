@@ -4,7 +4,8 @@ module org.crdt4j.kafka {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
     requires org.crdt4j.spaces;
-    requires kafka.clients;
+    requires transitive kafka.clients;
+    requires org.slf4j; // for kafka.clients, which is an automatic module and so requires nothing
 
     exports org.crdt4j.kafka;
 }

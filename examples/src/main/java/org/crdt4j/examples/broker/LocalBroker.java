@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import kafka.server.KafkaConfig;
@@ -33,6 +34,15 @@ public final class LocalBroker implements AutoCloseable {
      * @throws IOException if its data cannot be written
      */
     public LocalBroker() throws IOException {
+        this(Map.of());
+    }
+
+    /**
+     * Starts a broker with further settings.
+     *
+     * @throws IOException if its data cannot be written
+     */
+    public LocalBroker(Map<String, String> more) throws IOException {
         String controller = "127.0.0.1:" + freePort();
         String log = log().toString();
         String listeners = "PLAINTEXT://" + address + ",CONTROLLER://" + controller;
@@ -54,6 +64,7 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("broker.heartbeat.interval.ms", "200"); // starting and stopping wait for heartbeats
         settings.put("log.cleaner.dedupe.buffer.size", "2097152");
         settings.put("log.index.size.max.bytes", "65536");
+        settings.putAll(more);
         try {
             new Formatter()
                     .setNodeId(1)

@@ -61,7 +61,7 @@ final class BundleWriter implements AutoCloseable {
         Producer<byte[], byte[]> present = producer;
         producer = null;
         if (present != null) {
-            present.close(Duration.ZERO);
+            Clients.close(present, Duration.ZERO);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,6 +19,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -31,6 +34,19 @@ final class Clients implements AutoCloseable {
     private static final int REQUEST_BYTES = 1 << 20;
     private static final int RETRY_MILLIS = 5;
 
+    /* Properties are often shared with the application's own clients. These would break ours, or what durability depends on. */
+    private static final Set<String> IGNORED = Set.of(
+            "transactional.id",
+            "group.id",
+            "group.instance.id",
+            "group.protocol",
+            "group.remote.assignor",
+            "partition.assignment.strategy",
+            "session.timeout.ms",
+            "heartbeat.interval.ms",
+            "retries",
+            "max.in.flight.requests.per.connection");
+
     private final Map<String, Object> common;
     private final Deque<Consumer<byte[], byte[]>> readers = new ArrayDeque<>();
     private boolean closed;
@@ -41,8 +57,7 @@ final class Clients implements AutoCloseable {
     /** Takes the application's connection and security settings. */
     Clients(Map<String, Object> settings, Duration timeout) {
         common = new HashMap<>(settings);
-        common.remove("transactional.id"); // these may be there for the application's own clients
-        common.remove("group.id");
+        common.keySet().removeAll(IGNORED);
         timeoutMillis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
     }
 
@@ -121,7 +136,7 @@ final class Clients implements AutoCloseable {
         settings.put("max.request.size", REQUEST_BYTES);
         settings.put("acks", "all");
         settings.put("enable.idempotence", true);
-        settings.put("compression.type", "lz4");
+        settings.put("compression.type", common.getOrDefault("compression.type", "lz4"));
         return new KafkaProducer<>(with(settings));
     }
 
@@ -166,7 +181,37 @@ final class Clients implements AutoCloseable {
                 return;
             }
         }
-        reader.close(CloseOptions.timeout(Duration.ZERO));
+        close(reader, Duration.ZERO);
+    }
+
+    /** Returns the end of a log, including open transactions. */
+    long highWatermark(TopicPartition log) {
+        Consumer<byte[], byte[]> reader = consumer(Map.of("isolation.level", "read_uncommitted"));
+        try {
+            return LogReader.end(reader, log);
+        } finally {
+            close(reader, Duration.ZERO);
+        }
+    }
+
+    static void close(Consumer<?, ?> consumer, Duration timeout) {
+        closeDespiteInterrupt(() -> consumer.close(CloseOptions.timeout(timeout)));
+    }
+
+    static void close(Producer<?, ?> producer, Duration timeout) {
+        closeDespiteInterrupt(() -> producer.close(timeout));
+    }
+
+    private static void closeDespiteInterrupt(Runnable close) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            close.run();
+        } catch (InterruptException interruption) { // it has only cut the wait short, and has set the flag again
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override
@@ -177,6 +222,6 @@ final class Clients implements AutoCloseable {
             left = new ArrayDeque<>(readers);
             readers.clear();
         }
-        left.forEach(reader -> reader.close(CloseOptions.timeout(Duration.ZERO)));
+        left.forEach(reader -> close(reader, Duration.ZERO));
     }
 }

@@ -4,30 +4,35 @@ package org.crdt4j.kafka;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.consumer.CloseOptions;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.errors.WakeupException;
-import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the states of a shard are written, and deletes old changes that they cover. The instances divide the shards
- * through a consumer group. That only avoids duplicate work; correctness rests on the fencing in {@link StateWriter}. Runs in
- * its own thread.
+ * through a consumer group. That only avoids duplicate work; correctness rests on the fencing in {@link StateWriter}. So an instance
+ * that cannot use the group takes care of all shards, and keeps trying to join. Runs in its own thread.
  */
 final class Compactor implements Runnable {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
+    private static final String CLASSIC = "classic";
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -54,8 +59,9 @@ final class Compactor implements Runnable {
     private final Rules rules;
     private final Set<Integer> owned = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Progress> progressByPartition = new ConcurrentHashMap<>();
-    private final Consumer<byte[], byte[]> member;
-    private final Set<Integer> alarmed = new HashSet<>();
+    private final Semaphore stop = new Semaphore(0);
+    private String protocol;
+    private volatile @Nullable Consumer<byte[], byte[]> member;
     private volatile boolean closed;
     final AtomicLong failures = new AtomicLong();
 
@@ -66,82 +72,146 @@ final class Compactor implements Runnable {
      * @param at when they were found or written
      * @param notBefore the earliest retry after a failure
      * @param isLate whether the first uncovered change is older than the interval
-     * @param isOverdue whether it is older than half the retention
      */
-    private record Progress(long next, long at, long notBefore, boolean isLate, boolean isOverdue) {}
+    private record Progress(long next, long at, long notBefore, boolean isLate) {}
 
     Compactor(Clients clients, TopicLayout layout, StateWriter writer, Rules rules, String protocol) {
         this.clients = clients;
         this.layout = layout;
         this.writer = writer;
         this.rules = rules;
-        this.member = clients.consumer(Map.of(
-                "group.id", layout.name() + ".keepers", "group.protocol", protocol, "auto.offset.reset", "latest"));
-    }
-
-    /** Returns the partitions whose states have not advanced for half the retention. */
-    Set<Integer> overdue() {
-        Set<Integer> overdue = new HashSet<>();
-        progressByPartition.forEach((partition, progress) -> {
-            if (progress.isOverdue && owned.contains(partition)) {
-                overdue.add(partition);
-            }
-        });
-        return overdue;
+        this.protocol = protocol;
     }
 
     void close() {
         closed = true;
-        member.wakeup();
+        stop.release();
+        Consumer<byte[], byte[]> present = member;
+        if (present != null) {
+            present.wakeup();
+        }
     }
 
     @Override
     public void run() {
-        member.subscribe(List.of(layout.changes()), new ConsumerRebalanceListener() {
-            @Override
-            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-                for (TopicPartition each : partitions) {
-                    owned.remove(each.partition());
-                    progressByPartition.remove(each.partition());
-                }
-            }
-
-            @Override
-            public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-                member.pause(partitions);
-                partitions.stream()
-                        .map(TopicPartition::partition)
-                        .filter(partition -> partition < layout.shards())
-                        .forEach(owned::add);
-            }
-        });
         while (!closed) {
             try {
-                member.poll(POLL);
-                if (!owned.isEmpty()) {
-                    compact();
-                }
+                workInGroup();
             } catch (WakeupException woken) { // to end
-            } catch (RuntimeException failure) { // the next round tries it again
-                logFailure("the states of " + layout.name() + " cannot be written now", failure);
+            } catch (RuntimeException failure) {
+                if (lacksProtocol(failure) && !protocol.equals(CLASSIC)) {
+                    protocol = CLASSIC;
+                } else {
+                    logFailure(
+                            "the group " + group()
+                                    + " cannot be used, so this instance writes the states of all shards",
+                            failure);
+                    workAlone();
+                }
             }
         }
-        member.close(CloseOptions.timeout(CLOSE_TIMEOUT));
     }
 
-    private void compact() {
-        Set<TopicPartition> logs = new HashSet<>();
+    private String group() {
+        return layout.name() + ".keepers";
+    }
+
+    private static boolean lacksProtocol(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof UnsupportedVersionException || (cause != null && lacksProtocol(cause));
+    }
+
+    /* A consumer does not join again after a fatal error, so each attempt has a new one. */
+    private void workInGroup() {
+        Consumer<byte[], byte[]> joined = clients.consumer(
+                Map.of("group.id", group(), "group.protocol", protocol, "auto.offset.reset", "latest"));
+        member = joined;
+        try {
+            joined.subscribe(List.of(layout.changes()), new Assignment(joined));
+            while (!closed) {
+                joined.poll(POLL);
+                compact(() -> joined.poll(Duration.ZERO)); // the group evicts a member that does not poll
+            }
+        } finally {
+            member = null;
+            try {
+                Clients.close(joined, CLOSE_TIMEOUT);
+            } catch (KafkaException notLeft) { // the group notices by itself
+            }
+            owned.clear();
+            progressByPartition.clear();
+        }
+    }
+
+    private final class Assignment implements ConsumerRebalanceListener {
+
+        private final Consumer<byte[], byte[]> joined;
+
+        Assignment(Consumer<byte[], byte[]> joined) {
+            this.joined = joined;
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            for (TopicPartition each : partitions) {
+                owned.remove(each.partition());
+                progressByPartition.remove(each.partition());
+            }
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            joined.pause(partitions);
+            partitions.stream()
+                    .map(TopicPartition::partition)
+                    .filter(partition -> partition < layout.shards())
+                    .forEach(owned::add);
+        }
+    }
+
+    private void workAlone() {
+        IntStream.range(0, layout.shards()).forEach(owned::add);
+        compact(() -> {});
+        owned.clear();
+        progressByPartition.clear();
+        try {
+            long pause = Math.min(RETRY_NANOS, TimeUnit.NANOSECONDS.convert(rules.interval()));
+            boolean unused = stop.tryAcquire(Math.max(POLL.toNanos(), pause), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interruption) { // only close() ends this thread
+        }
+    }
+
+    /* Throws only what runs between two shards. */
+    private void compact(Runnable afterWrite) {
+        List<TopicPartition> logs = new ArrayList<>();
         owned.forEach(each -> logs.add(new TopicPartition(layout.changes(), each)));
-        Map<TopicPartition, Long> ends = member.endOffsets(logs);
-        for (Map.Entry<TopicPartition, Long> end : ends.entrySet()) {
-            int partition = end.getKey().partition();
+        Collections.shuffle(logs); // instances without a group would fence each other shard after shard
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        if (logs.isEmpty()
+                || !attempt(
+                        "the topic cannot be read",
+                        () -> ends.putAll(clients.reading(reader -> reader.endOffsets(logs))))) {
+            return;
+        }
+        for (TopicPartition log : logs) {
+            int partition = log.partition();
             if (!closed && owned.contains(partition)) {
                 Progress progress = progressByPartition.computeIfAbsent(partition, this::find);
-                if (isDue(progress, end.getValue() - progress.next)) {
+                if (isDue(progress, ends.getOrDefault(log, progress.next) - progress.next)) {
                     write(partition, progress);
-                    member.poll(Duration.ZERO); // the group evicts a member that does not poll
+                    afterWrite.run();
                 }
             }
+        }
+    }
+
+    private boolean attempt(String problem, Runnable task) {
+        try {
+            task.run();
+            return true;
+        } catch (RuntimeException failure) {
+            logFailure("the states of " + layout.name() + " cannot be written now: " + problem, failure);
+            return false;
         }
     }
 
@@ -158,21 +228,15 @@ final class Compactor implements Runnable {
     /* Uses the age of the changes, not the uptime: a process may never run for a whole interval. */
     private Progress find(int partition) {
         long now = System.nanoTime();
-        long next;
         try {
-            next = clients.reading(reader -> new LogReader(reader, layout, partition)
-                    .newestMarker()
-                    .marker()
-                    .next());
-        } catch (KafkaObjectsException damaged) { // it must not hold up the other partitions
-            if (damaged.reason() != Reason.DATA_MISSING) {
-                throw damaged;
-            }
-            logFailure("the states of partition " + partition + " cannot be written", damaged);
-            return new Progress(0, now, now + RETRY_NANOS, true, true);
+            Marker marker = clients.reading(reader ->
+                    new LogReader(reader, layout, partition).newestMarker().marker());
+            boolean isLate = marker.isCopy() || marker.next() < firstYounger(partition, rules.interval());
+            return new Progress(marker.next(), now, now, isLate);
+        } catch (RuntimeException failure) { // it must not hold up the other partitions
+            logFailure("the states of partition " + partition + " cannot be read", failure);
+            return new Progress(0, now, now + RETRY_NANOS, true);
         }
-        return new Progress(
-                next, now, now, next < firstYounger(partition, rules.interval()), isOverdue(partition, next));
     }
 
     private void write(int partition, Progress before) {
@@ -184,45 +248,20 @@ final class Compactor implements Runnable {
                 writer.deleteBefore(new TopicPartition(layout.changes(), partition), expired);
             }
         } catch (InterruptedException interruption) { // only close() ends this thread
-        } catch (Exception failure) {
+        } catch (Exception | OutOfMemoryError failure) {
             logFailure("the states of partition " + partition + " cannot be written now", failure);
-        }
-        boolean isOverdue = isOverdue(partition, next);
-        if (isOverdue && alarmed.add(partition)) {
-            LOGGER.log(
-                    Level.ERROR,
-                    "the states of partition {0} of {1} have stood still for half the time that changes are kept: {2}."
-                            + " The log says why they cannot be written",
-                    partition,
-                    layout.name(),
-                    rules.deletes() ? "the topic grows until they move" : "older changes will be lost");
-        }
-        if (!isOverdue) {
-            alarmed.remove(partition);
         }
         long now = System.nanoTime();
         boolean hasMoved = next != before.next;
-        progressByPartition.put(
-                partition, new Progress(next, now, hasMoved ? now : now + RETRY_NANOS, !hasMoved, isOverdue));
+        progressByPartition.put(partition, new Progress(next, now, hasMoved ? now : now + RETRY_NANOS, !hasMoved));
     }
 
-    private boolean isOverdue(int partition, long next) {
-        return next < firstYounger(partition, rules.retention().dividedBy(2));
-    }
-
-    /* the offset of the first change that is younger than an age, or the end of the log */
     private long firstYounger(int partition, Duration age) {
-        TopicPartition log = new TopicPartition(layout.changes(), partition);
-        long time = Math.max(0, System.currentTimeMillis() - TimeUnit.MILLISECONDS.convert(age));
-        return clients.reading(reader -> {
-            long end = LogReader.end(reader, log);
-            OffsetAndTimestamp younger =
-                    reader.offsetsForTimes(Map.of(log, time)).get(log);
-            return younger == null ? end : younger.offset();
-        });
+        return clients.reading(reader -> LogReader.firstYounger(reader, layout, List.of(partition), age))
+                .getOrDefault(partition, 0L);
     }
 
-    private void logFailure(String problem, Exception failure) {
+    private void logFailure(String problem, Throwable failure) {
         if (Long.bitCount(failures.incrementAndGet()) == 1 && !closed) {
             LOGGER.log(Level.WARNING, problem + " (" + failures + " times so far)", failure);
         }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,6 +15,7 @@ import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
@@ -26,12 +27,18 @@ final class Engine {
     private static final int RECEIPT_THREADS = 4;
     private static final long GRACE_MILLIS = 2_000;
 
+    final TopicLayout layout;
+
+    /* whether this instance was the first to open the topics */
+    final boolean isNew;
+
     final Clients clients;
     final Shards shards;
     final Follower follower;
     final StateWriter stateWriter;
     final Compactor compactor;
     final Maintenance maintenance;
+    final Alarm alarm;
 
     private final KafkaObjectsBuilder builder;
     private final ShardOpener opener;
@@ -45,61 +52,74 @@ final class Engine {
     final Executor receipts =
             new ForkJoinPool(RECEIPT_THREADS, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
 
-    Engine(KafkaObjectsBuilder builder, TopicLayout layout, BiConsumer<Replica, Replica> replaced) {
+    Engine(KafkaObjectsBuilder builder, BiConsumer<Replica, Replica> replaced) {
         this.builder = builder;
-        clients = new Clients(builder.properties, layout.timeout());
+        TopicLayout wanted = builder.layout();
+        Duration patience = builder.compactionPatience();
+        clients = new Clients(builder.properties, wanted.timeout());
         Deque<Runnable> undo = new ArrayDeque<>(List.of(clients::close));
-        Optional<Duration> retention;
+        Topics.Found topics;
         try {
             admin = clients.admin();
             undo.push(this::closeAdmin);
-            retention = new Topics(admin, layout).check();
+            topics = new Topics(admin, wanted).check();
+            layout = wanted.withTopicIds(topics.topicIds());
+            isNew = StateWriter.isNew(clients, layout);
+            checkWeaknesses(topics.weaknesses(), isNew && !builder.acceptsWeakTopics);
             producer = clients.producer();
             undo.push(this::closeProducer);
-            StateWriter.begin(clients, layout, producer);
+            if (isNew) {
+                StateWriter.begin(clients, layout, producer);
+            }
+            follower = new Follower(clients, layout, this::openShards);
             undo.clear();
         } catch (KafkaException failure) {
-            throw new KafkaObjectsException(
-                    Reason.UNREACHABLE,
-                    "the topics of '" + layout.name() + "' cannot be opened: check bootstrap.servers and the other"
-                            + " properties ("
-                            + Objects.requireNonNullElse(failure.getCause(), failure)
-                                    .getMessage() + ")",
-                    failure);
+            throw unusable(wanted, failure);
         } finally {
             undo.forEach(Runnable::run);
         }
-        listeners = Executors.newSingleThreadExecutor(task -> thread(task, layout.name() + "-listeners"));
-        opener = new ShardOpener(
-                clients,
-                layout,
-                producer,
-                partition -> open(layout.name() + "-" + partition),
-                ReplicaId.of(TopicLayout.hashOf(builder.instance)),
-                this::wakeMaintenance,
-                receipts);
+        String name = layout.name();
+        listeners = Executors.newSingleThreadExecutor(task -> thread(task, name + "-listeners"));
+        ReplicaId instance = ReplicaId.of(TopicLayout.hashOf(builder.instance));
+        opener = new ShardOpener(clients, layout, producer, this::open, instance, this::wakeMaintenance, receipts);
         var limits = new Cache.Limits(builder.idle, builder.openShards, builder.openBytes, layout.timeout());
-        shards = new Shards(opener, limits, this::followChanges, replaced);
-        follower = new Follower(clients, layout, shards::all);
-        stateWriter = new StateWriter(clients, layout, shards, admin);
-        compactor = new Compactor(
-                clients,
-                layout,
-                stateWriter,
-                new Compactor.Rules(
-                        builder.statesAfter,
-                        builder.statesEvery,
-                        retention.orElse(builder.retention),
-                        retention.isEmpty()),
-                builder.groupProtocol());
-        maintenance = new Maintenance(
-                shards,
-                new BundleWriter(clients, layout.changes(), () -> layout.changes() + "." + opener.instance()),
-                builder.isNamed);
+        shards = new Shards(opener, limits, follower::refreshAssignment, replaced);
+        stateWriter = new StateWriter(clients, layout, shards, admin, patience);
+        Compactor.Rules rules = builder.rules(topics.retention());
+        compactor = new Compactor(clients, layout, stateWriter, rules, builder.groupProtocol());
+        alarm = new Alarm(clients, layout, shards, rules);
+        var bundles = new BundleWriter(clients, layout.changes(), () -> wanted.changes() + "." + opener.instance());
+        maintenance = new Maintenance(shards, bundles, builder.isNamed);
         threads = List.of(
-                thread(follower, layout.name() + "-follower"),
-                thread(compactor, layout.name() + "-keeper"),
-                thread(maintenance, layout.name() + "-upkeep"));
+                thread(follower, name + "-follower"),
+                thread(compactor, name + "-keeper"),
+                thread(alarm, name + "-alarm"),
+                thread(maintenance, name + "-upkeep"));
+    }
+
+    /* Topics that have data are not refused: that would stop an application which has run on them, and protect nothing. */
+    private static void checkWeaknesses(List<String> weaknesses, boolean refuses) {
+        if (refuses && !weaknesses.isEmpty()) {
+            throw new KafkaObjectsException(
+                    Reason.WRONG_TOPIC, weaknesses.get(0) + ", or take the risk with acceptWeakTopics()");
+        }
+        weaknesses.forEach(each -> System.getLogger("org.crdt4j.kafka").log(Level.WARNING, each));
+    }
+
+    private static KafkaObjectsException unusable(TopicLayout layout, KafkaException failure) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return new KafkaObjectsException(
+                Reason.UNREACHABLE,
+                "the topics of '" + layout.name() + "' cannot be opened: "
+                        + (cause instanceof ConfigException
+                                ? "correct the properties"
+                                : "check bootstrap.servers and the other properties")
+                        + " (" + cause.getMessage() + ")",
+                failure);
+    }
+
+    private List<Shard> openShards() {
+        return shards.all();
     }
 
     private static Thread thread(Runnable task, String name) {
@@ -108,8 +128,8 @@ final class Engine {
         return thread;
     }
 
-    private Replica open(String name) {
-        Replica replica = builder.replica(name).open();
+    private Replica open(int partition) {
+        Replica replica = builder.replica(layout.name() + "-" + partition).open();
         replica.listenerCalls().forPeersBy(listeners); // so that a listener cannot block incoming changes
         return replica;
     }
@@ -119,15 +139,11 @@ final class Engine {
     }
 
     private void closeProducer() {
-        producer.close(Duration.ZERO);
+        Clients.close(producer, Duration.ZERO);
     }
 
     private void wakeMaintenance() {
         maintenance.wake();
-    }
-
-    private void followChanges() {
-        follower.refreshAssignment();
     }
 
     void start() {
@@ -148,7 +164,7 @@ final class Engine {
                 follower.reloaded.get(),
                 follower.repaired.get(),
                 opener.displaced.get(),
-                compactor.overdue());
+                alarm.overdue());
     }
 
     /** Stops everything, and returns whether all changes were confirmed. The others never will be. */
@@ -156,6 +172,7 @@ final class Engine {
         boolean isInterrupted = Thread.interrupted(); // Kafka's clients would not close
         follower.close();
         compactor.close();
+        alarm.close();
         maintenance.close();
         shards.all().forEach(shard -> shard.end(Shards.closed()));
         closeProducer();

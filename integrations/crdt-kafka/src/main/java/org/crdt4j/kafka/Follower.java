@@ -13,7 +13,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -79,7 +78,7 @@ final class Follower implements Runnable {
                 awaitChange();
             }
         }
-        consumer.close(CloseOptions.timeout(Duration.ZERO));
+        Clients.close(consumer, Duration.ZERO);
     }
 
     /* Waits at most one poll interval. */
@@ -130,7 +129,7 @@ final class Follower implements Runnable {
             next.forEach((log, target) -> {
                 Inbox inbox = Objects.requireNonNull(followed.get(log)).inbox;
                 records.records(log).forEach(inbox::take);
-                inbox.moveTo(Math.max(inbox.position(), target.offset()));
+                inbox.advanceTo(target);
             });
             isTaken = true;
         } finally {

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -57,6 +58,7 @@ final class Inbox {
     private @Nullable ReplicaId identity;
     private int epochId = -1;
     private long epochOffset = Long.MAX_VALUE;
+    private long earlierReleaseAt = -1;
     private long refused;
     private boolean stopped;
 
@@ -105,6 +107,9 @@ final class Inbox {
         ReplicaId opener = key.identity();
         if (opener != null) {
             fencing.add(new Epoch(record.offset(), opener, key.epochId()));
+            if (record.value() == null || record.value().length == 0) {
+                earlierReleaseAt = record.offset();
+            }
             if (opener.equals(identity) && key.epochId() == epochId) {
                 epochOffset = record.offset();
             } else if (opener.equals(identity) && record.offset() > epochOffset) {
@@ -188,7 +193,7 @@ final class Inbox {
         if (Long.bitCount(refused) == 1) {
             LOGGER.log(
                     Level.WARNING,
-                    "partition {0}: change {1} cannot be taken yet, and is tried again ({2} so far): {3}",
+                    "partition {0}: change {1} cannot be applied yet, and is tried again ({2} so far): {3}",
                     partition,
                     Long.toString(offset),
                     refused,
@@ -202,7 +207,8 @@ final class Inbox {
         String reason = receive(message);
         if (reason != null) {
             throw new KafkaObjectsException(
-                    Reason.DATA_MISSING, "the states of partition " + partition + " cannot be taken here: " + reason);
+                    Reason.DATA_MISSING,
+                    "the states of partition " + partition + " are incomplete, or cannot be read here: " + reason);
         }
     }
 
@@ -251,7 +257,20 @@ final class Inbox {
         return isStuck;
     }
 
-    synchronized void moveTo(long offset) {
+    /** Moves past commits and aborted records. A broker takes an offset with the leader epoch of an earlier record for a truncation. */
+    synchronized void advanceTo(OffsetAndMetadata next) {
+        if (next.offset() > position) {
+            leaderEpoch = next.leaderEpoch().orElse(-1);
+            moveTo(next.offset());
+        }
+    }
+
+    /** Returns whether an instance of 0.2.0 may have opened the shard at or after an offset. */
+    synchronized boolean hasEarlierReleaseSince(long offset) {
+        return earlierReleaseAt >= offset;
+    }
+
+    private void moveTo(long offset) {
         position = offset;
         notifyAll();
     }

@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,12 +22,14 @@ import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.crdt4j.replica.RoutedObjects;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
+import org.crdt4j.replica.TypeConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +57,12 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     private final TopicLayout layout;
     private final Engine engine;
     private final Shards shards;
+    private final Map<Integer, OneShard> views = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     KafkaObjects(KafkaObjectsBuilder builder) {
-        layout = builder.layout();
-        engine = new Engine(builder, layout, this::replaced);
+        engine = new Engine(builder, this::moveListeners);
+        layout = engine.layout;
         shards = engine.shards;
         engine.start();
     }
@@ -111,6 +116,110 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      */
     public int shardOf(String object) {
         return layout.partitionOf(object);
+    }
+
+    /** {@return the number of shards} They are numbered from 0. */
+    public int shards() {
+        return layout.shards();
+    }
+
+    /**
+     * Returns a page of the names of a shard's objects that are not empty, sorted. Opens the shard.
+     *
+     * @param shard its number, see {@link #shardOf}
+     * @param prefix the start of the names; empty for all
+     * @param after the last name of the previous page; empty for the first
+     * @param limit the size of a page; a shorter one is the last
+     */
+    public List<String> names(int shard, String prefix, String after, int limit) {
+        Objects.requireNonNull(prefix, "prefix");
+        Objects.requireNonNull(after, "after");
+        if (limit < 1) {
+            throw new IllegalArgumentException("limit must be 1 or more, not " + limit);
+        }
+        return shards.with(checked(shard), open -> namesAt(open.replica, prefix, after, limit));
+    }
+
+    /**
+     * Calls a listener with each change of a shard's objects whose names begin with a prefix, like {@link Replica#onChange(String, Consumer)}.
+     * The shard stays open meanwhile.
+     *
+     * @param shard its number, see {@link #shardOf}
+     */
+    public Subscription onChange(int shard, String prefix, Consumer<? super ObjectChange<?>> listener) {
+        return views.computeIfAbsent(checked(shard), OneShard::new).listen(prefix, null, listener);
+    }
+
+    /** Like {@link #onChange(int, String, Consumer)}, and first reports the current values by name. */
+    public Subscription onChange(
+            int shard,
+            String prefix,
+            Consumer<? super Map<String, Object>> first,
+            Consumer<? super ObjectChange<?>> listener) {
+        Objects.requireNonNull(first, "first");
+        return views.computeIfAbsent(checked(shard), OneShard::new).listen(prefix, first, listener);
+    }
+
+    /** {@return the names in a shard that instances have created with different types, like {@link Replica#typeConflicts}} */
+    public List<TypeConflict> typeConflicts(int shard) {
+        return shards.with(checked(shard), open -> open.replica.typeConflicts());
+    }
+
+    private void moveListeners(Replica before, Replica after) {
+        replaced(before, after);
+        views.values().forEach(view -> view.move(before, after));
+    }
+
+    /** Routes every name to one shard, since a prefix does not determine a shard. */
+    private final class OneShard extends RoutedObjects {
+
+        private final int partition;
+
+        OneShard(int partition) {
+            this.partition = partition;
+        }
+
+        Subscription listen(
+                String prefix,
+                @Nullable Consumer<? super Map<String, Object>> first,
+                Consumer<? super ObjectChange<?>> listener) {
+            return listenToPrefix(prefix, first, listener);
+        }
+
+        void move(Replica before, Replica after) {
+            replaced(before, after);
+        }
+
+        @Override
+        protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
+            return shards.with(partition, shard -> use.apply(shard.replica));
+        }
+
+        @Override
+        protected Subscription keepOpen(String object) {
+            return shards.keepOpen(partition);
+        }
+
+        @Override
+        protected void checkTogether(String object, String other) {}
+    }
+
+    /**
+     * Copies all objects to new topics, which may have another number of shards. Stop all other instances first: their later changes are not
+     * copied. If this throws, the copy is incomplete; delete its topics.
+     *
+     * <p>With a multiple of the present number and the same {@code together}, objects of all types are copied exactly. With any other number their
+     * values are written anew, which is possible for the types that docs/kafka.md lists.
+     *
+     * @param target has the name of the new topics and their shards, and the same codec and types
+     * @throws KafkaObjectsException if its topics have been used, or a shard cannot be read or written
+     * @throws org.crdt4j.error.IncompatibleTypeException if the type of an object is not registered here
+     * @throws UnsupportedOperationException if the number is no multiple, and the value of an object cannot be written anew
+     */
+    public void copyTo(KafkaObjectsBuilder target) {
+        try (KafkaObjects copy = target.open()) {
+            new Resharding(engine, copy.engine).run();
+        }
     }
 
     /**
@@ -270,12 +379,15 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
     }
 
     private void check(ShardToken token) {
-        for (int shard : token.tokens.keySet()) {
-            if (shard < 0 || shard >= layout.shards()) {
-                throw new IllegalArgumentException(
-                        "there is no shard " + shard + ": they have the numbers 0 to " + (layout.shards() - 1));
-            }
+        token.tokens.keySet().forEach(this::checked);
+    }
+
+    private int checked(int shard) {
+        if (shard < 0 || shard >= layout.shards()) {
+            throw new IllegalArgumentException(
+                    "there is no shard " + shard + ": they have the numbers 0 to " + (layout.shards() - 1));
         }
+        return shard;
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicaLog;
 
 /** Builds {@link KafkaObjects}; see {@link KafkaObjects#builder}. */
 public final class KafkaObjectsBuilder {
@@ -33,6 +35,7 @@ public final class KafkaObjectsBuilder {
     int openShards = 1_000;
     long openBytes = Runtime.getRuntime().maxMemory() / 16;
     boolean isNamed;
+    boolean acceptsWeakTopics;
 
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
@@ -80,7 +83,7 @@ public final class KafkaObjectsBuilder {
     /**
      * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its identity and storage.
      *
-     * @param configuration called for each shard that is opened
+     * @param configuration called at {@link #open}, and for each shard that is opened
      */
     public KafkaObjectsBuilder replicas(Consumer<ReplicaBuilder> configuration) {
         configurations.add(Objects.requireNonNull(configuration, "configuration"));
@@ -88,7 +91,7 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
-     * Sets the number of shards, 64 by default. It can never be changed. Each shard must fit into memory.
+     * Sets the number of shards, 64 by default. Each shard must fit into memory. Another number needs a {@linkplain KafkaObjects#copyTo copy}.
      *
      * @param newShards the number, at most that of the topics' partitions
      */
@@ -184,6 +187,15 @@ public final class KafkaObjectsBuilder {
         return this;
     }
 
+    /**
+     * Accepts new topics that can lose confirmed changes when a broker fails: those with one replica in a cluster of several brokers, with
+     * {@code min.insync.replicas=1} or with unclean elections. Such topics are always accepted, with a warning, once they have been used.
+     */
+    public KafkaObjectsBuilder acceptWeakTopics() {
+        acceptsWeakTopics = true;
+        return this;
+    }
+
     /* a century stands for no limit, and still fits into nanoseconds */
     private static Duration positive(Duration time, String what) {
         if (Objects.requireNonNull(time, what).isNegative() || time.isZero()) {
@@ -200,10 +212,18 @@ public final class KafkaObjectsBuilder {
     }
 
     TopicLayout layout() {
-        return new TopicLayout(name, shards, together, timeout);
+        return new TopicLayout(name, shards, together, timeout, 0);
     }
 
-    /* brokers before 4.0 know only the classic one */
+    Duration compactionPatience() {
+        return ReplicaLog.compactionPatience(replica(name)).orElse(CENTURY);
+    }
+
+    Compactor.Rules rules(Optional<Duration> ofBrokers) {
+        return new Compactor.Rules(statesAfter, statesEvery, ofBrokers.orElse(retention), ofBrokers.isEmpty());
+    }
+
+    /* the one to try first */
     String groupProtocol() {
         return String.valueOf(properties.getOrDefault("group.protocol", "consumer"));
     }
@@ -218,9 +238,11 @@ public final class KafkaObjectsBuilder {
      * Creates missing topics and starts the instance.
      *
      * @return the objects
-     * @throws KafkaObjectsException if no broker answers in time, or the topics would lose data; the message says what to do
+     * @throws KafkaObjectsException if no broker answers in time, a right is missing, or the topics would lose data; the message says what to do
+     * @throws IllegalStateException if kafka-clients is older than 4.1
      */
     public KafkaObjects open() {
+        ClientVersion.check();
         return new KafkaObjects(this);
     }
 }

@@ -13,10 +13,10 @@ public final class KafkaObjectsException extends RuntimeException {
         /** No broker answers in time. */
         UNREACHABLE,
 
-        /** A topic lacks partitions, or has settings with which data would be lost. */
+        /** A topic lacks partitions or has settings with which data would be lost, or this process lacks a right. */
         WRONG_TOPIC,
 
-        /** Changes were deleted from the topic before any states covered them. */
+        /** Changes were deleted from the topic before any states covered them, or a copy of the topics is incomplete. */
         DATA_MISSING,
 
         /** Another process has opened a shard under the name of this instance; changes that were not confirmed by then are lost. */

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param reloaded how often an open shard reloaded its states, because retention had deleted unread changes
  * @param repaired how often a log was truncated and this instance rewrote its changes
  * @param displaced how often another process opened a shard under the name of this instance: give each process a unique name
- * @param overdue the shards assigned to this instance whose states have not advanced for half the retention. Alert on it: the
+ * @param overdue the shards with a change that no states cover after half the retention; each instance checks all. Alert on it: the
  *     topic of changes grows or, if it has its own retention, loses changes that no states cover
  */
 public record KafkaStats(

@@ -2,15 +2,24 @@
 package org.crdt4j.kafka;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -18,6 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads a shard: finds the last marker, then reads the states and the changes after them. Not thread-safe. */
 final class LogReader {
+
+    /* A mirror or a restored backup gives records other offsets than those in the markers. There the states are found by their order, and
+     * all changes are read, until the first new marker. */
+
+    private static final String COPY_ADVICE =
+            ". If the topics are a copy, copy both again, with partitions, keys and headers, and"
+                    + " with isolation.level=read_committed";
 
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -29,6 +45,9 @@ final class LogReader {
     private final TopicPartition changes;
     private final TopicPartition states;
     private final int shards;
+    private final long topicIds;
+    private long firstState;
+    private long firstChange;
     private final long timeoutNanos;
     private final Runnable beforePoll;
     private long waitedNanos;
@@ -46,6 +65,7 @@ final class LogReader {
         this.changes = new TopicPartition(layout.changes(), partition);
         this.states = new TopicPartition(layout.states(), partition);
         this.shards = layout.shards();
+        this.topicIds = layout.topicIds();
         this.timeoutNanos = layout.timeout().toNanos();
     }
 
@@ -96,22 +116,22 @@ final class LogReader {
     private StoredMarker searchMarker() {
         read(states, 0, -1);
         Map<TopicPartition, Long> begins = consumer.beginningOffsets(List.of(states, changes));
-        long begin = Objects.requireNonNull(begins.get(states));
-        long firstChange = Objects.requireNonNull(begins.get(changes));
+        firstState = Objects.requireNonNull(begins.get(states));
+        firstChange = Objects.requireNonNull(begins.get(changes));
         long end = end(consumer, states);
         for (long window = FIRST_WINDOW; ; window *= WINDOW_GROWTH) {
-            long start = Math.max(begin, end - window);
-            StoredMarker best = newestMarker(start, end, begin, firstChange);
+            long start = Math.max(firstState, end - window);
+            StoredMarker best = newestMarker(start, end);
             if (best != null) {
                 return best;
             }
-            if (start == begin) {
+            if (start == firstState) {
                 if (firstChange > 0) {
                     throw new KafkaObjectsException(
                             Reason.DATA_MISSING,
-                            "changes before " + firstChange + " have left partition " + changes.partition() + " of "
-                                    + changes.topic() + ", and no states reflect them. Put the topic "
-                                    + states.topic() + " back from a backup; a longer retention gives more time");
+                            "the changes before offset " + firstChange + " of " + changes
+                                    + " were deleted, and no states cover"
+                                    + " them. Restore both topics from a backup, and give the changes a longer retention");
                 }
                 StoredMarker first = beginning;
                 return first == null ? new StoredMarker(-1, Marker.none(shards)) : first;
@@ -119,33 +139,70 @@ final class LogReader {
         }
     }
 
-    private @Nullable StoredMarker newestMarker(long start, long end, long begin, long firstChange) {
-        consumer.seek(states, start);
+    private @Nullable StoredMarker newestMarker(long start, long end) {
+        List<StoredMarker> markers = new ArrayList<>();
+        Set<Long> followed = new HashSet<>();
+        readStates(start, end, record -> {
+            if (!markers.isEmpty() && markers.get(markers.size() - 1).offset + 1 == record.offset()) {
+                followed.add(record.offset() - 1);
+            }
+            if (record.key() != null) {
+                markers.add(new StoredMarker(record.offset(), check(Marker.parse(record))));
+            }
+        });
+        followed.add(end - 1);
         StoredMarker best = null;
-        while (consumer.position(states) < end) {
-            for (ConsumerRecord<byte[], byte[]> record : poll()) {
-                if (record.key() != null && record.offset() < end) {
-                    Marker marker = Marker.parse(record.value());
-                    checkShards(marker);
-                    StoredMarker stored = new StoredMarker(record.offset(), marker);
-                    if (!marker.hasStates()) {
-                        beginning = stored;
-                    } else if (marker.next() >= firstChange && marker.base() >= begin) {
-                        best = stored;
-                    }
-                }
+        for (StoredMarker stored : markers) {
+            Marker marker = stored.marker;
+            if (!marker.hasStates()) {
+                beginning = stored;
+            } else if (isCopy(stored, !followed.contains(stored.offset))) {
+                best = new StoredMarker(stored.offset, marker.inCopy(firstChange));
+            } else if (marker.next() >= firstChange && marker.base() >= firstState) {
+                best = stored;
             }
         }
         return best;
     }
 
-    private void checkShards(Marker marker) {
+    /* A marker of 0.2.0 has no stamp. In its own topic the commit of its transaction takes the next offset, and copies leave that out. */
+    private boolean isCopy(StoredMarker stored, boolean precedesCommit) {
+        long ids = stored.marker.stamp().topicIds();
+        if (ids != 0 && topicIds != 0) {
+            return ids != topicIds;
+        }
+        return !precedesCommit || stored.marker.base() >= stored.offset;
+    }
+
+    private void readStates(long start, long end, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> action) {
+        read(states, start, -1);
+        while (consumer.position(states) < end) {
+            for (ConsumerRecord<byte[], byte[]> record : poll()) {
+                if (record.offset() < end) {
+                    action.accept(record);
+                }
+            }
+        }
+    }
+
+    private static KafkaObjectsException incomplete(TopicPartition log, String problem) {
+        return new KafkaObjectsException(
+                Reason.DATA_MISSING,
+                "partition " + log.partition() + " of " + log.topic() + " " + problem + COPY_ADVICE);
+    }
+
+    private Marker check(Marker marker) {
+        int partition = marker.stamp().partition();
+        if (partition >= 0 && partition != states.partition()) {
+            throw incomplete(states, "has the states of partition " + partition);
+        }
         if (marker.shards() != shards) {
             throw new KafkaObjectsException(
                     Reason.WRONG_TOPIC,
                     "the objects of " + changes.topic() + " are spread over " + marker.shards() + " shards, not "
                             + shards + ": open them with shards(" + marker.shards() + ")");
         }
+        return marker;
     }
 
     /** Joins the newest states into a replica, which need not be empty, and returns their marker. */
@@ -160,37 +217,78 @@ final class LogReader {
 
     private Marker loadOnce(Inbox inbox) {
         StoredMarker stored = newestMarker();
-        if (stored.marker.hasStates()) {
-            read(states, stored.marker.base(), -1);
-            OpenBundles bundles = new OpenBundles();
-            while (consumer.position(states) < stored.offset) {
-                for (ConsumerRecord<byte[], byte[]> record : poll()) {
-                    Bundle bundle = Bundle.of(record.headers());
-                    if (record.offset() < stored.offset && bundle != null) {
-                        byte[] message = bundles.take(record, bundle, true).message();
-                        if (message != null) {
-                            inbox.takeState(message);
-                        }
-                    }
+        Marker marker = stored.marker;
+        if (!marker.hasStates()
+                || (!marker.isCopy() && join(inbox, marker.base(), stored.offset, id -> true) == marker.bytes())) {
+            return marker;
+        }
+        if (join(inbox, firstState, stored.offset, bundlesUpTo(stored)::contains) < marker.bytes()) {
+            throw incomplete(states, "lacks a part of its states");
+        }
+        return marker.inCopy(firstChange);
+    }
+
+    /* Joins some bundles between two offsets, and returns their size. */
+    private long join(Inbox inbox, long start, long end, LongPredicate isWanted) {
+        OpenBundles bundles = new OpenBundles();
+        long[] bytes = new long[1];
+        readStates(start, end, record -> {
+            Bundle bundle = Bundle.of(record.headers());
+            if (bundle != null && isWanted.test(bundle.id())) {
+                byte[] message = bundles.take(record, bundle, true).message();
+                if (message != null) {
+                    inbox.takeState(message);
+                    bytes[0] += message.length;
                 }
             }
-        }
-        return stored.marker;
+        });
+        return bytes[0];
+    }
+
+    /* Returns the ids of the last base and its increments. Each precedes a marker; a copy may also have older and aborted ones. */
+    private Set<Long> bundlesUpTo(StoredMarker last) {
+        Set<Long> ids = new HashSet<>();
+        Set<Long> unmarked = new HashSet<>();
+        readStates(firstState, last.offset + 1, record -> {
+            Bundle bundle = Bundle.of(record.headers());
+            if (bundle != null && bundle.isLast()) {
+                unmarked.clear();
+                unmarked.add(bundle.id());
+            } else if (record.key() != null) {
+                Marker marker = Marker.parse(record);
+                if (marker.hasStates() && marker.incrementBytes() == 0) {
+                    ids.clear();
+                }
+                ids.addAll(unmarked);
+            }
+        });
+        return ids;
     }
 
     /**
      * Reads changes up to an offset and until no bundle is open. Returns whether the log was truncated since the states were
      * written.
+     *
+     * @param marker the marker at which the inbox has begun
+     * @param highWatermark returns the end of the log, including open transactions
      */
-    boolean readChanges(Inbox inbox, long until) {
+    boolean readChanges(Inbox inbox, Marker marker, long until, LongSupplier highWatermark) {
+        Gaps gaps = new Gaps(marker);
         boolean isTruncated = false;
         read(changes, inbox.position(), inbox.leaderEpoch());
         boolean isChecked = inbox.position() < until; // by the first poll
         while (!isChecked || inbox.position() < until || inbox.hasOpenBundles()) {
             try {
                 if (isChecked) {
-                    poll().forEach(inbox::take);
-                    inbox.moveTo(Math.max(inbox.position(), consumer.position(changes)));
+                    ConsumerRecords<byte[], byte[]> records = poll();
+                    records.forEach(gaps::take);
+                    records.forEach(inbox::take);
+                    OffsetAndMetadata next = records.nextOffsets().get(changes);
+                    if (next != null) {
+                        inbox.advanceTo(next);
+                    } else if (inbox.position() >= until && inbox.position() >= highWatermark.getAsLong()) {
+                        throw incomplete(changes, "has only a part of a transaction");
+                    }
                 } else {
                     isChecked = true;
                     checkPosition();
@@ -204,6 +302,10 @@ final class LogReader {
                 inbox.rewind(truncatedAt);
                 read(changes, truncatedAt, -1);
             }
+        }
+        inbox.retry();
+        if (gaps.exist() || (marker.isCopy() && inbox.late() > 0)) {
+            throw incomplete(changes, "lacks changes that no states cover");
         }
         return isTruncated;
     }
@@ -219,6 +321,22 @@ final class LogReader {
     /** Returns the last stable offset: the end of the log, or the start of the first open transaction. */
     static long end(Consumer<byte[], byte[]> consumer, TopicPartition log) {
         return Objects.requireNonNull(consumer.endOffsets(List.of(log)).get(log));
+    }
+
+    /** Returns for some shards the offset of the first change that is younger than an age, or the end of the log. */
+    static Map<Integer, Long> firstYounger(
+            Consumer<byte[], byte[]> consumer, TopicLayout layout, Collection<Integer> partitions, Duration age) {
+        long time = Math.max(0, System.currentTimeMillis() - TimeUnit.MILLISECONDS.convert(age));
+        Map<TopicPartition, Long> times = new HashMap<>();
+        partitions.forEach(partition -> times.put(new TopicPartition(layout.changes(), partition), time));
+        Map<TopicPartition, Long> ends = consumer.endOffsets(times.keySet());
+        Map<TopicPartition, OffsetAndTimestamp> found = consumer.offsetsForTimes(times);
+        Map<Integer, Long> offsets = new HashMap<>();
+        ends.forEach((log, end) -> {
+            OffsetAndTimestamp younger = found.get(log);
+            offsets.put(log.partition(), younger == null ? end : younger.offset());
+        });
+        return offsets;
     }
 
     /** Returns the offset at which a log was truncated, or -1 if its beginning was deleted instead. */

@@ -3,6 +3,7 @@ package org.crdt4j.kafka;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
@@ -22,6 +23,8 @@ import org.crdt4j.crdt.WireOutput;
  * @param baseBytes its size
  * @param incrementBytes the size of the increments after it
  * @param version the version of a replica that has joined all these states
+ * @param stamp the header of its record
+ * @param isCopy whether it was copied from other topics, so that {@code base} means nothing here; not stored
  */
 record Marker(
         int shards,
@@ -31,7 +34,9 @@ record Marker(
         long base,
         long baseBytes,
         long incrementBytes,
-        VersionVector version) {
+        VersionVector version,
+        Stamp stamp,
+        boolean isCopy) {
 
     private static final int FORMAT = 1;
 
@@ -74,13 +79,26 @@ record Marker(
                     in.readCount() - 1,
                     in.readCount(),
                     in.readCount(),
-                    WireFormat.versionVector().read(in));
+                    WireFormat.versionVector().read(in),
+                    Stamp.NONE,
+                    false);
         }
     };
 
     /** Returns the marker of a shard without states. */
     static Marker none(int shards) {
-        return new Marker(shards, 0, -1, Map.of(), -1, 0, 0, VersionVector.empty());
+        return new Marker(shards, 0, -1, Map.of(), -1, 0, 0, VersionVector.empty(), Stamp.NONE, false);
+    }
+
+    /** Returns what this marker says in a copy of the topics, where any change may be one that the states do not cover. */
+    Marker inCopy(long firstChange) {
+        return new Marker(
+                shards, firstChange, -1, epochIds, base, baseBytes, incrementBytes, version, Stamp.NONE, true);
+    }
+
+    /** Returns the size of all its states. */
+    long bytes() {
+        return baseBytes + incrementBytes;
     }
 
     boolean hasStates() {
@@ -96,7 +114,18 @@ record Marker(
         return Codec.standard().encode(WIRE, this);
     }
 
-    static Marker parse(byte[] bytes) {
-        return Codec.standard().decode(WIRE, bytes);
+    static Marker parse(ConsumerRecord<byte[], byte[]> record) {
+        Marker read = Codec.standard().decode(WIRE, record.value());
+        return new Marker(
+                read.shards,
+                read.next,
+                read.leaderEpoch,
+                read.epochIds,
+                read.base,
+                read.baseBytes,
+                read.incrementBytes,
+                read.version,
+                Stamp.of(record.headers()),
+                false);
     }
 }

@@ -5,6 +5,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Cache;
@@ -25,6 +27,7 @@ final class Shard extends Cached implements Inbox.Own {
     private final Runnable onClosed;
     private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
+    private volatile VersionVector compacted = VersionVector.empty();
 
     /* whether the follower was told of it */
     volatile boolean isAnnounced;
@@ -46,6 +49,19 @@ final class Shard extends Cached implements Inbox.Own {
     /** Like {@link #count}, after the bound was corrected. Takes the lock of the replica. */
     void measure() {
         resize(footprint.measure(replica));
+    }
+
+    /** Drops the traces of removed data up to the settled version of a {@link Stamp}, unless that was done. */
+    void compact(VersionVector settled) {
+        if (!compacted.covers(settled)
+                && inbox.isComplete()
+                && replica.version().covers(settled)) {
+            compacted = settled;
+            /* any instance may be cut off for longer; some types need a second pass */
+            Stability stability = Stability.of(settled, settled, identity -> true);
+            replica.compact(stability);
+            replica.compact(stability);
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -19,7 +20,8 @@ import org.crdt4j.spaces.cache.Cache;
 /** Opens shards: loads the stored data and begins an epoch under the identity of this instance. Thread-safe. */
 final class ShardOpener {
 
-    private static final byte[] EMPTY = {};
+    /* the value of an epoch record; 0.2.0 ignores it, and leaves it empty */
+    private static final byte[] RELEASE = {3};
 
     private final Clients clients;
     private final TopicLayout layout;
@@ -90,7 +92,11 @@ final class ShardOpener {
             shard.footprint.settle();
             shard.inbox.begin(marker);
             try {
-                boolean isTruncated = reader.readChanges(shard.inbox, epoch.offset() + 1);
+                boolean isTruncated = reader.readChanges(
+                        shard.inbox,
+                        marker,
+                        epoch.offset() + 1,
+                        () -> clients.highWatermark(new TopicPartition(layout.changes(), shard.partition)));
                 return isTruncated ? Optional.of(marker.version()) : Optional.empty();
             } catch (OffsetOutOfRangeException deleted) { // newer states cover these changes
             }
@@ -123,7 +129,7 @@ final class ShardOpener {
     /* Returns when the epoch record is in the log. */
     private Epoch beginEpoch(int partition, ReplicaId identity) {
         int epochId = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
-        var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofEpoch(identity, epochId), EMPTY);
+        var record = new ProducerRecord<>(layout.changes(), partition, ChangeKey.ofEpoch(identity, epochId), RELEASE);
         return new Epoch(clients.write(producer, record), identity, epochId);
     }
 }

@@ -3,18 +3,21 @@ package org.crdt4j.kafka;
 
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
 
 /**
@@ -34,28 +37,43 @@ final class StateWriter {
     private final TopicLayout layout;
     private final Shards shards;
     private final Admin admin;
+    private final Duration patience;
     final AtomicLong written = new AtomicLong();
 
     /* runs between writing and committing the states; for tests */
     volatile Runnable beforeCommit = () -> {};
 
-    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin) {
+    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin, Duration patience) {
+        this.patience = patience;
         this.clients = clients;
         this.layout = layout;
         this.shards = shards;
         this.admin = admin;
     }
 
-    /**
-     * Refuses a changed number of shards. If the topics are new, writes a first marker with only that number. This needs no
-     * fencing, since the marker is ignored once states exist.
-     */
+    /** Returns whether the topics have never been opened. Refuses a changed number of shards, and changes without their states. */
+    static boolean isNew(Clients clients, TopicLayout layout) {
+        return clients.reading(reader -> {
+            /* asked first, since another instance may begin meanwhile; it writes the marker before any change */
+            List<TopicPartition> logs = IntStream.range(0, layout.shards())
+                    .mapToObj(partition -> new TopicPartition(layout.changes(), partition))
+                    .toList();
+            boolean hasChanges = reader.endOffsets(logs).values().stream().anyMatch(end -> end > 0);
+            boolean hasMarker = new LogReader(reader, layout, 0).newestMarker().offset() >= 0;
+            if (hasChanges && !hasMarker) {
+                throw new KafkaObjectsException(
+                        Reason.DATA_MISSING,
+                        layout.changes() + " has records, but partition 0 of " + layout.states()
+                                + " has none. If the topics are a copy, copy both, with their partitions");
+            }
+            return !hasMarker;
+        });
+    }
+
+    /** Writes a first marker with only the number of shards. This needs no fencing, since the marker is ignored once states exist. */
     static void begin(Clients clients, TopicLayout layout, Producer<byte[], byte[]> producer) {
-        if (clients.reading(
-                reader -> new LogReader(reader, layout, 0).newestMarker().offset() < 0)) {
-            byte[] marker = Marker.none(layout.shards()).toBytes();
-            clients.write(producer, new ProducerRecord<>(layout.states(), 0, MARKER, marker));
-        }
+        byte[] marker = Marker.none(layout.shards()).toBytes();
+        clients.write(producer, new ProducerRecord<>(layout.states(), 0, MARKER, marker));
     }
 
     /** Opens a shard if necessary, writes its states and returns the newest marker. */
@@ -68,7 +86,7 @@ final class StateWriter {
                 writer.initTransactions();
                 return write(shard, writer);
             } finally {
-                writer.close(Duration.ofMillis(Clients.ATTEMPT_MILLIS));
+                Clients.close(writer, Duration.ofMillis(Clients.ATTEMPT_MILLIS));
             }
         } finally {
             shards.releaseUnused(shard);
@@ -85,7 +103,10 @@ final class StateWriter {
         }
         Replica replica = shard.replica;
         VersionVector version = replica.version();
-        boolean isBase = !last.hasStates() || last.needsNewBase();
+        boolean isBase = !last.hasStates() || last.isCopy() || last.needsNewBase();
+        Stamp before = shard.inbox.hasEarlierReleaseSince(last.next()) ? Stamp.NONE : last.stamp();
+        Stamp stamp = before.next(layout, shard.partition, version, patience);
+        shard.compact(stamp.settled());
         writer.beginTransaction();
         Bundle.Written states = Bundle.write(
                 writer,
@@ -104,8 +125,11 @@ final class StateWriter {
                 isBase ? first : last.base(),
                 isBase ? states.bytes() : last.baseBytes(),
                 isBase ? 0 : last.incrementBytes() + states.bytes(),
-                version);
+                version,
+                stamp,
+                false);
         var record = new ProducerRecord<>(layout.states(), shard.partition, MARKER, marker.toBytes());
+        stamp.addTo(record.headers());
         long offset = writer.send(record).get().offset();
         writer.commitTransaction();
         awaitVisible(shard.partition, offset);

@@ -15,8 +15,13 @@ import java.util.function.UnaryOperator;
  * @param shards the number of partitions in use
  * @param together returns the part of an object's name that selects its shard
  * @param timeout how long to wait for brokers
+ * @param topicIds a hash of the ids that the brokers gave both topics, which a copy of them does not have; 0 if they are not known
  */
-record TopicLayout(String name, int shards, UnaryOperator<String> together, Duration timeout) {
+record TopicLayout(String name, int shards, UnaryOperator<String> together, Duration timeout, long topicIds) {
+
+    TopicLayout withTopicIds(long ids) {
+        return new TopicLayout(name, shards, together, timeout, ids);
+    }
 
     String changes() {
         return name + ".changes";

@@ -10,18 +10,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** Creates missing topics, and refuses topics whose settings would lose data. */
 final class Topics {
@@ -29,10 +42,14 @@ final class Topics {
     private static final Logger LOGGER = System.getLogger("org.crdt4j.kafka");
     private static final short WANTED_REPLICAS = 3;
     private static final String FOREVER = "-1";
+    private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final String UNCLEAN = "unclean.leader.election.enable";
+    private static final int RIGHTS_MILLIS = 2_000;
 
     private final Admin admin;
     private final TopicLayout layout;
     private final long end;
+    private final List<String> weaknesses = new ArrayList<>();
 
     Topics(Admin admin, TopicLayout layout) {
         this.admin = admin;
@@ -40,8 +57,16 @@ final class Topics {
         this.end = System.nanoTime() + layout.timeout().toNanos();
     }
 
-    /** Returns the broker's retention of changes; empty if it is unlimited. */
-    Optional<Duration> check() {
+    /**
+     * What the topics are like.
+     *
+     * @param retention how long the brokers keep changes; empty if that is unlimited
+     * @param topicIds see {@link TopicLayout#topicIds}
+     * @param weaknesses why the failure of one broker could lose confirmed changes, each with the remedy
+     */
+    record Found(Optional<Duration> retention, long topicIds, List<String> weaknesses) {}
+
+    Found check() {
         try {
             List<String> names = List.of(layout.changes(), layout.states());
             List<String> missing = new ArrayList<>();
@@ -55,8 +80,14 @@ final class Topics {
             }
             Map<String, TopicDescription> topics = awaitAll(names);
             topics.values().forEach(this::checkPartitions);
-            return checkSettings(topics);
+            topics.values().forEach(topic -> Rights.check(layout, topic));
+            Optional<Duration> retention = checkSettings(topics);
+            checkTransactions();
+            return new Found(retention, idsOf(topics), weaknesses);
         } catch (ExecutionException | TimeoutException failure) {
+            if (failure.getCause() instanceof AuthorizationException refusal) {
+                throw Rights.lacking(layout, String.valueOf(refusal.getMessage()), refusal);
+            }
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "the topics of '" + layout.name()
@@ -86,28 +117,81 @@ final class Topics {
         }
     }
 
-    private void create(List<String> names) throws ExecutionException, InterruptedException, TimeoutException {
-        int brokers = get(admin.describeCluster().nodes()).size();
-        short replicas = (short) Math.min(WANTED_REPLICAS, brokers);
-        List<NewTopic> topics = new ArrayList<>();
-        for (String name : names) {
-            Map<String, String> settings = new HashMap<>();
-            settings.put("cleanup.policy", "delete");
-            settings.put("retention.bytes", FOREVER);
-            settings.put("retention.ms", FOREVER); // the instances delete what the states cover
-            settings.put("unclean.leader.election.enable", "false");
-            settings.put("min.insync.replicas", "" + Math.min(2, replicas));
-            topics.add(new NewTopic(name, layout.shards(), replicas).configs(settings));
+    private long idsOf(Map<String, TopicDescription> topics) {
+        Uuid changes = Objects.requireNonNull(topics.get(layout.changes())).topicId();
+        Uuid states = Objects.requireNonNull(topics.get(layout.states())).topicId();
+        return changes == null || changes.equals(Uuid.ZERO_UUID) ? 0 : TopicLayout.hashOf(changes + " " + states) >>> 1;
+    }
+
+    /* Without this right no states are written. Any other outcome, such as that the id is not in use, says nothing against it. */
+    private void checkTransactions() throws InterruptedException {
+        String id = layout.states() + ".0";
+        try {
+            get(admin.describeTransactions(List.of(id), new DescribeTransactionsOptions().timeoutMs(RIGHTS_MILLIS))
+                    .all());
+        } catch (ExecutionException | TimeoutException failure) {
+            if (failure.getCause() instanceof AuthorizationException refusal) {
+                throw Rights.lacking(layout, "the transactional id " + id, refusal);
+            }
         }
-        for (KafkaFuture<Void> created : admin.createTopics(topics).values().values()) {
-            try {
-                get(created);
-            } catch (ExecutionException failure) {
-                if (!(failure.getCause() instanceof TopicExistsException)) { // another instance was faster
-                    throw failure;
+    }
+
+    /* Includes those that are down: they get their replicas when they are back. */
+    private int brokers() throws ExecutionException, InterruptedException, TimeoutException {
+        try {
+            return get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                            .nodes())
+                    .size();
+        } catch (ExecutionException failure) {
+            if (!(failure.getCause() instanceof UnsupportedVersionException)) {
+                throw failure;
+            }
+            return get(admin.describeCluster().nodes()).size();
+        }
+    }
+
+    private void create(List<String> names) throws ExecutionException, InterruptedException, TimeoutException {
+        short replicas = (short) Math.min(WANTED_REPLICAS, brokers());
+        /* the instances delete what the states cover */
+        Map<String, String> needed =
+                Map.of("cleanup.policy", "delete", "retention.bytes", FOREVER, "retention.ms", FOREVER);
+        Map<String, String> all = new HashMap<>(needed);
+        all.put(UNCLEAN, "false");
+        all.put(MIN_IN_SYNC, "" + Math.min(2, replicas));
+        for (String name : names) {
+            /* a managed service may reserve the last two; what it sets is checked like any other topic */
+            if (create(name, replicas, all) != null) {
+                Throwable refusal = create(name, replicas, needed);
+                if (refusal != null) {
+                    throw wrong(
+                            name,
+                            "cannot be created (" + refusal.getMessage() + "): create it with " + layout.shards()
+                                    + " partitions and " + new TreeMap<>(needed));
                 }
             }
         }
+    }
+
+    /* Returns why the brokers refuse the settings, or null if the topic exists now. */
+    private @Nullable Throwable create(String name, short replicas, Map<String, String> settings)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        try {
+            get(admin.createTopics(List.of(new NewTopic(name, layout.shards(), replicas).configs(settings)))
+                    .all());
+        } catch (ExecutionException failure) {
+            Throwable cause = failure.getCause();
+            if (cause instanceof AuthorizationException) {
+                throw Rights.lacking(layout, "Create on " + name, cause);
+            } else if (cause instanceof PolicyViolationException
+                    || cause instanceof InvalidConfigurationException
+                    || cause instanceof InvalidReplicationFactorException
+                    || cause instanceof InvalidRequestException) {
+                return cause;
+            } else if (!(cause instanceof TopicExistsException)) { // another instance was faster
+                throw failure;
+            }
+        }
+        return null;
     }
 
     /* a broker may not know a new topic at once */
@@ -115,7 +199,8 @@ final class Topics {
             throws ExecutionException, InterruptedException, TimeoutException {
         while (true) {
             try {
-                return get(admin.describeTopics(names).allTopicNames());
+                return get(admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                        .allTopicNames());
             } catch (ExecutionException failure) {
                 if (!(failure.getCause() instanceof UnknownTopicOrPartitionException) || System.nanoTime() > end) {
                     throw failure;
@@ -154,33 +239,47 @@ final class Topics {
             if (topic.equals(layout.states())) {
                 require(topic, settings, "retention.ms", FOREVER);
             } else {
-                retention = Long.parseLong(settings.get("retention.ms").value());
+                retention = Long.parseLong(value(settings, "retention.ms", FOREVER));
             }
-            if (Long.parseLong(settings.get("max.message.bytes").value()) < Bundle.MAX_BYTES + 10_000) {
+            if (Long.parseLong(value(settings, "max.message.bytes", "" + Integer.MAX_VALUE))
+                    < Bundle.MAX_BYTES + 10_000) {
                 throw wrong(topic, "takes messages of less than 1 MiB: set max.message.bytes to 1048588 or more");
             }
-            int replicas = Objects.requireNonNull(topics.get(topic))
-                    .partitions()
-                    .get(0)
-                    .replicas()
-                    .size();
-            boolean isWeak = replicas > 1
-                    && (Integer.parseInt(settings.get("min.insync.replicas").value()) < 2
-                            || Boolean.parseBoolean(settings.get("unclean.leader.election.enable")
-                                    .value()));
-            if (isWeak) {
-                LOGGER.log(
-                        Level.WARNING,
-                        "the topic {0} can lose confirmed changes when a broker fails: set min.insync.replicas=2 and"
-                                + " unclean.leader.election.enable=false",
-                        topic);
-            }
+            checkReplicas(Objects.requireNonNull(topics.get(topic)), settings);
         }
         return retention < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(retention));
     }
 
+    private void checkReplicas(TopicDescription topic, Config settings)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        int replicas = topic.partitions().stream()
+                .limit(layout.shards())
+                .mapToInt(partition -> partition.replicas().size())
+                .min()
+                .orElseThrow();
+        String subject = "the topic " + topic.name() + " can lose confirmed changes when a broker fails: ";
+        if (replicas == 1 && brokers() > 1) {
+            weaknesses.add(subject + "give it a replication factor of 3");
+        } else if (replicas > 1
+                && (Integer.parseInt(value(settings, MIN_IN_SYNC, "2")) < 2
+                        || Boolean.parseBoolean(value(settings, UNCLEAN, "false")))) {
+            weaknesses.add(subject + "set " + MIN_IN_SYNC + "=2 and " + UNCLEAN + "=false");
+        } else if (replicas == 2 && brokers() > 2) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the topic {0} cannot be written while a broker is down: give it a replication factor of 3",
+                    topic.name());
+        }
+    }
+
+    /* a managed service may hide a setting */
+    private static String value(Config settings, String name, String otherwise) {
+        ConfigEntry entry = settings.get(name);
+        return entry == null || entry.value() == null ? otherwise : entry.value();
+    }
+
     private static void require(String topic, Config settings, String name, String wanted) {
-        String present = settings.get(name).value();
+        String present = value(settings, name, wanted);
         if (!wanted.equals(present)) {
             throw wrong(
                     topic,

@@ -12,12 +12,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +48,7 @@ final class BrokerRestartTest {
                 new ShardCannotBeOpened(),
                 new LogLosesItsEnd(),
                 new StatesOutlastTheEnd(),
+                new NewLeaderIsNoTruncation(),
                 new AllGoOnWriting());
         SharedBroker.BROKER.stop();
         try {
@@ -189,6 +193,44 @@ final class BrokerRestartTest {
             try (late) {
                 addConfirmed(late, "again");
                 assertEquals(0, late.stats().displaced());
+            }
+        }
+    }
+
+    /** A restart begins a leader epoch, as an election does. Then the log has only an aborted transaction of that epoch. */
+    private static final class NewLeaderIsNoTruncation implements Scenario {
+
+        private final String name = SharedBroker.name();
+        private final KafkaObjects a = open(name, "a");
+        private final Inbox inbox;
+        private final int leaderEpoch;
+
+        NewLeaderIsNoTruncation() {
+            addConfirmed(a, "before");
+            inbox = a.engine().shards.all().get(0).inbox;
+            leaderEpoch = inbox.leaderEpoch();
+        }
+
+        @Override
+        public void whileStopped() {}
+
+        @Override
+        public void afterwards() throws Exception {
+            try (a;
+                    Producer<byte[], byte[]> producer = a.engine().clients.transactional(name, Duration.ofMinutes(2))) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                long aborted = producer.send(new ProducerRecord<>(name + ".changes", 0, null, new byte[1]))
+                        .get()
+                        .offset();
+                producer.abortTransaction();
+                Await.until(() -> inbox.position() > aborted);
+                assertTrue(a.engine().stateWriter.write(0).leaderEpoch() > leaderEpoch);
+            }
+            try (KafkaObjects again = open(name, "a")) {
+                addConfirmed(again, "after");
+                assertEquals(1, again.version().versions().get(0).size(), "identities");
+                assertEquals(0, again.stats().bundles());
             }
         }
     }

@@ -12,17 +12,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Instances with {@link Writer}s on topics of their own, and what was confirmed to them. */
 final class Cluster {
 
     private static final int SHARDS = 4;
 
-    private final String name = SharedBroker.name();
+    private final String name;
+    private final Function<String, KafkaObjectsBuilder> builders;
     private final Map<String, List<Integer>> confirmed = new HashMap<>();
 
+    Cluster() {
+        this(SharedBroker.name(), SharedBroker::builder);
+    }
+
+    Cluster(String name, Function<String, KafkaObjectsBuilder> builders) {
+        this.name = name;
+        this.builders = builders;
+    }
+
     KafkaObjects open(String instance, long statesAfter) {
-        return SharedBroker.builder(name)
+        return builders.apply(name)
                 .instance(instance)
                 .shards(SHARDS)
                 .writeStates(statesAfter, Duration.ofHours(1))

@@ -4,6 +4,7 @@ package org.crdt4j.kafka;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.examples.broker.LocalBroker;
@@ -19,7 +20,10 @@ final class SharedBroker {
 
     private static LocalBroker start() {
         try {
-            LocalBroker broker = new LocalBroker();
+            LocalBroker broker = new LocalBroker(Map.of(
+                    "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                    "allow.everyone.if.no.acl.found", "true",
+                    "create.topic.policy.class.name", SurroundingsTest.ManagedService.class.getName()));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(broker)));
             return broker;
         } catch (IOException failure) {
@@ -47,6 +51,10 @@ final class SharedBroker {
         properties.put("enable.metrics.push", "false");
         properties.put("metric.reporters", "");
         return properties;
+    }
+
+    static Clients clients() {
+        return new Clients(builder("any").properties, Duration.ofMinutes(2));
     }
 
     /** With a patience that no machine exhausts. */

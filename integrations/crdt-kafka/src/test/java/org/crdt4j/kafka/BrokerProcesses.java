@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.kafka;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.metadata.storage.Formatter;
+import org.apache.kafka.server.common.MetadataVersion;
+
+/** A cluster of three brokers on loopback, each a process that can be killed. It knows only the classic protocol of groups. */
+final class BrokerProcesses implements AutoCloseable {
+
+    static final int COUNT = 3;
+
+    private final Path folder;
+    private final List<String> addresses = freeAddresses();
+    private final Process[] processes = new Process[COUNT];
+
+    BrokerProcesses(Path folder) throws Exception {
+        this.folder = folder;
+        String cluster = Uuid.randomUuid().toString();
+        for (int broker = 0; broker < COUNT; broker++) {
+            String log = folder.resolve("log" + broker).toString();
+            try (OutputStream file = Files.newOutputStream(folder.resolve(broker + ".properties"))) {
+                settings(broker, log).store(file, null);
+            }
+            new Formatter()
+                    .setNodeId(broker)
+                    .setClusterId(cluster)
+                    .setDirectories(List.of(log))
+                    .setMetadataLogDirectory(log)
+                    .setControllerListenerName("CONTROLLER")
+                    .setReleaseVersion(MetadataVersion.latestProduction())
+                    .setFeatureLevel("group.version", (short) 0)
+                    .setPrintStream(new PrintStream(OutputStream.nullOutputStream()))
+                    .run();
+        }
+    }
+
+    /* those of the brokers, then those of their controllers */
+    private static List<String> freeAddresses() throws IOException {
+        List<ServerSocket> sockets = new ArrayList<>();
+        try {
+            while (sockets.size() < 2 * COUNT) {
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+            }
+            return sockets.stream()
+                    .map(socket -> "127.0.0.1:" + socket.getLocalPort())
+                    .toList();
+        } finally {
+            for (ServerSocket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    private Properties settings(int broker, String log) {
+        Properties settings = new Properties();
+        String listeners = "PLAINTEXT://" + addresses.get(broker) + ",CONTROLLER://" + addresses.get(COUNT + broker);
+        settings.put("process.roles", "broker,controller");
+        settings.put("node.id", "" + broker);
+        settings.put("listeners", listeners);
+        settings.put("advertised.listeners", listeners);
+        settings.put("controller.listener.names", "CONTROLLER");
+        settings.put(
+                "controller.quorum.voters",
+                IntStream.range(0, COUNT)
+                        .mapToObj(each -> each + "@" + addresses.get(COUNT + each))
+                        .collect(Collectors.joining(",")));
+        settings.put("log.dirs", log);
+        settings.put("offsets.topic.num.partitions", "1");
+        settings.put("transaction.state.log.num.partitions", "1");
+        settings.put("group.initial.rebalance.delay.ms", "0");
+        settings.put("auto.create.topics.enable", "false");
+        settings.put("broker.heartbeat.interval.ms", "500");
+        settings.put("broker.session.timeout.ms", "5000");
+        settings.put("log.cleaner.enable", "false");
+        settings.put("log.index.size.max.bytes", "65536");
+        settings.put("num.network.threads", "1");
+        settings.put("num.io.threads", "3");
+        return settings;
+    }
+
+    Properties properties() {
+        Properties properties = new Properties();
+        properties.put("bootstrap.servers", String.join(",", addresses.subList(0, COUNT)));
+        return properties;
+    }
+
+    void start(int broker) throws IOException {
+        processes[broker] = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx400m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "kafka.Kafka",
+                        folder.resolve(broker + ".properties").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(broker + ".out").toFile())
+                .start();
+    }
+
+    void kill(int broker) {
+        if (processes[broker] != null) {
+            processes[broker].destroyForcibly().onExit().join();
+        }
+    }
+
+    @Override
+    public void close() {
+        IntStream.range(0, COUNT).forEach(this::kill);
+    }
+}
