@@ -111,6 +111,19 @@
       <artifactId>Java-WebSocket</artifactId>
       <version>${java-websocket.version}</version>
     </dependency>
+    <!-- For the snippet about Kafka Streams, whose store is in memory. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams-test-utils</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the snippet about metrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>

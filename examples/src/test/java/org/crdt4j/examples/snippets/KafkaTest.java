@@ -38,7 +38,7 @@ final class KafkaTest {
                 .open()) {
             ReplicatedSet<String> cart = objects.set("cart/4711");
             cart.onChange(change -> log.add("cart: " + change.change()));
-            cart.add("milk"); // at once; every other instance has it a moment later
+            cart.add("milk"); // returns at once; other instances have it a moment later
             objects.counter("stock/tea").decrement();
         }
         // end
@@ -50,8 +50,7 @@ final class KafkaTest {
         // snippet: kafka-together
         KafkaObjects objects = KafkaObjects.builder("orders", kafkaProperties)
                 .instance("till-1")
-                .together(name ->
-                        name.substring(0, name.indexOf('/'))) // "17/items" and "17/total" are on the shard of "17"
+                .together(name -> name.substring(0, name.indexOf('/'))) // "17/items" goes by "17"
                 .open();
         objects.update("17/items", tx -> {
             tx.<String>set("17/items").add("tea");
@@ -69,6 +68,15 @@ final class KafkaTest {
         // end
         assertTrue(seen);
         assertEquals(Set.of("tea", "milk"), objects.<String>set("17/items").elements());
+        BlockingQueue<String> log = new LinkedBlockingQueue<>();
+        // snippet: kafka-names
+        int shard = objects.shardOf("17/items");
+        List<String> names = objects.names(shard, "17/", "", 100); // for the next page, pass the last name
+        objects.onChange(shard, "17/", change -> log.add(change.name()));
+        // end
+        assertEquals(List.of("17/items", "17/total"), names);
+        objects.counter("17/total").increment();
+        assertEquals("17/total", log.poll(1, TimeUnit.MINUTES));
         objects.close();
     }
 
