@@ -17,13 +17,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.browser.Chromium;
+import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.server.YServer;
+import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.ReplicatedYDocument;
-import org.crdt4j.yjs.endpoint.YAccess;
-import org.crdt4j.yjs.endpoint.YEndpoint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,8 +78,7 @@ final class CodeMirrorInBrowserTest {
         assertEquals(0, process.waitFor(), output);
     }
 
-    @BeforeEach
-    void open() throws Exception {
+    private void openAtTwoNodes() throws Exception {
         notes.update(document -> document.text("codemirror").insert(0, "|"));
         repeat(() -> {
             dublin.deltasSince(madrid.version()).forEach(madrid::receive);
@@ -94,19 +93,17 @@ final class CodeMirrorInBrowserTest {
     }
 
     private Chromium window(String name, Replica node) throws Exception {
-        YEndpoint<String> endpoint = new YEndpoint<>(node, (document, user) -> YAccess.WRITE);
-        repeat(endpoint::resume);
-        EditorServer server = new EditorServer(0, endpoint);
-        server.start();
-        opened.push(server::stop);
+        YServer server = YServer.builder(node).origins("*").start(); // a page from a file has no origin
+        opened.push(server);
+        return window(name, server.port());
+    }
+
+    private Chromium window(String name, int port) throws Exception {
         Chromium window = new Chromium(profiles.resolve(name));
         opened.push(window);
-        while (server.getPort() <= 0) {
-            Thread.onSpinWait();
-        }
         Path page = Files.writeString(
                 BUILT.resolve(name + ".html"),
-                "<body data-server=\"ws://127.0.0.1:" + server.getPort() + "\"><script src=\"bundle.js\"></script>");
+                "<body data-server=\"ws://127.0.0.1:" + port + "\"><script src=\"bundle.js\"></script>");
         window.open(page.toUri().toString());
         window.await(TEXT + " === '|'");
         window.evaluate("provider.awareness.setLocalStateField('user', { name: '" + name + "' });"
@@ -127,6 +124,7 @@ final class CodeMirrorInBrowserTest {
 
     @Test
     void twoBrowsersAndJavaCode_typeAtOnce() throws Exception {
+        openAtTwoNodes();
         bob.evaluate("view.dispatch({ selection: { anchor: 1 } })");
         for (int word = 0; word < 20; word++) {
             ann.press("a" + word + "\uD83D\uDE00 ");
@@ -146,8 +144,67 @@ final class CodeMirrorInBrowserTest {
         ann.await("document.querySelector('.cm-ySelectionInfo')?.textContent === 'bob'");
     }
 
+    /** A server in a process of its own. Its arguments are the file and the port; it prints the port. */
+    static final class Server {
+
+        public static void main(String[] arguments) {
+            Spaces spaces = Spaces.builder("editors")
+                    .store(JdbcStore.file(Path.of(arguments[0])))
+                    .open();
+            YServer server = YServer.builder(spaces)
+                    .origins("*")
+                    .port(Integer.parseInt(arguments[1]))
+                    .start();
+            if (spaces.list("", "", 1).isEmpty()) {
+                server.document("notes")
+                        .update(document -> document.text("codemirror").insert(0, "|"));
+            }
+            System.out.println(server.port());
+        }
+    }
+
+    private Process startServer(int port) throws IOException {
+        Process server = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Server.class.getName(),
+                        profiles.resolve("documents.db").toString(),
+                        String.valueOf(port))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        opened.push(server::destroyForcibly);
+        return server;
+    }
+
+    @Test
+    void serverThatIsKilledWhileTwoPagesType_losesNothing() throws Exception {
+        Process server = startServer(0);
+        int port = Integer.parseInt(server.inputReader(StandardCharsets.UTF_8).readLine());
+        ann = window("ann", port);
+        bob = window("bob", port);
+        bob.evaluate("view.dispatch({ selection: { anchor: 1 } })");
+        StringBuilder left = new StringBuilder();
+        StringBuilder right = new StringBuilder();
+        for (int word = 0; word < 20; word++) {
+            ann.press("a" + word + " ");
+            bob.press("b" + word + " ");
+            left.append("a").append(word).append(" ");
+            right.append("b").append(word).append(" ");
+            if (word == 10) {
+                server.destroyForcibly().waitFor();
+                startServer(port);
+            }
+        }
+        String all = TEXT + " === '" + left + "|" + right + "'";
+        ann.await(all);
+        bob.await(all);
+    }
+
     @Test
     void deletedDocument_disconnectsItsBrowsers_andOnlyANewPageWritesAgain() throws Exception {
+        openAtTwoNodes();
         bob.evaluate("provider.disconnect()");
         bob.press("offline");
         notes.delete();

@@ -129,7 +129,7 @@ final class Room {
     private void sendToBrowsers(Map<Long, ClientState> news) {
         if (!news.isEmpty()) {
             byte[] message = Messages.presence(news);
-            sessions.forEach(session -> session.outlet.sendPresence(message, news));
+            sessions.forEach(session -> session.sendPresence(message, news));
         }
     }
 

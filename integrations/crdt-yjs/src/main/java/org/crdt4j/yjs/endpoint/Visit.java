@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,9 @@ final class Visit {
                 channel.granted(next.access());
             }
             admit(new YSession.Editor(next.access(), next.user(), next.author()));
+        } catch (StoreException outage) { // every browser repeats this every few seconds
+            YSession.LOGGER.log(Level.WARNING, () -> "the document '" + document + "' cannot be loaded now: " + outage);
+            end(YSession.FAILED, "the store does not answer");
         } catch (RuntimeException failure) {
             YSession.LOGGER.log(Level.ERROR, "opening the document '" + document + "' failed", failure);
             end(YSession.FAILED, "the server failed");

@@ -51,7 +51,7 @@ public final class YSession implements AutoCloseable {
     /** Who is at the browser. The author is the name for the history. */
     record Editor(YAccess access, @Nullable Object user, String author) {}
 
-    final Outlet outlet;
+    private final Outlet outlet;
     private final Room room;
     private final YConnection connection;
     private final Protocol protocol;
@@ -265,8 +265,9 @@ public final class YSession implements AutoCloseable {
         return hasRoom;
     }
 
+    /* A provider counts from its state vector on. A receipt for an earlier update would make it report a later one as stored. */
     private void acknowledge(boolean isAnswer) {
-        if (protocol == Protocol.HOCUSPOCUS) {
+        if (protocol == Protocol.HOCUSPOCUS && hasAsked) {
             int count = isAnswer ? owed.getAndSet(0) : 1;
             room.afterStoring(0, () -> outlet.sendReceipts(count));
         }
@@ -288,7 +289,13 @@ public final class YSession implements AutoCloseable {
         }
         if (isAdmitted && !endsWith(message, lastUpdate)) {
             outlet.sendUpdate(message, clocks);
+            resume();
         }
+    }
+
+    void sendPresence(byte[] message, Map<Long, ClientState> states) {
+        outlet.sendPresence(message, states);
+        resume();
     }
 
     private static boolean endsWith(byte[] message, byte @Nullable [] update) {

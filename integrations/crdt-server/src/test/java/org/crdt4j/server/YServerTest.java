@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.yjs.endpoint.YGrant;
+import org.crdt4j.yjs.endpoint.YLimits;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The server on SQLite, with the real providers of y-websocket and Hocuspocus. */
+@Tag("slow")
+@Timeout(600)
+final class YServerTest {
+
+    @TempDir
+    Path folder;
+
+    private final Map<String, YGrant> byToken =
+            new ConcurrentHashMap<>(Map.of("of-ann", YGrant.write("ann"), "of-bob", YGrant.write("bob")));
+    private RealClients js;
+    private Spaces spaces;
+    private YServer server;
+
+    @BeforeEach
+    void open() throws Exception {
+        js = new RealClients();
+        start(0);
+        js.run("url = 'ws://127.0.0.1:" + server.port() + "'");
+    }
+
+    private void start(int port) {
+        spaces = Spaces.builder("editors")
+                .store(JdbcStore.file(folder.resolve("documents.db")))
+                .open();
+        server = YServer.builder(spaces)
+                .port(port)
+                .access(request -> byToken.get(request.token()))
+                .limits(YLimits.defaults().withDocumentsPerSocket(3))
+                .onStateless(message -> message.reply(message.sender().user() + " said " + message.text()))
+                .start();
+    }
+
+    @AfterEach
+    void close() {
+        if (js != null) {
+            js.close();
+            server.close();
+            spaces.close();
+        }
+    }
+
+    private String stored(String name) {
+        return server.document(name).read(document -> document.text("notes").value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.0", "3.1"})
+    void bothProtocols_editOneDocument_throughARestart(String version) throws Exception {
+        js.run("ann = websocket('" + version + "', url, 'Übersicht 1', { token: 'of-ann' })");
+        js.run("bob = hocuspocus(socket(url + '/collaboration'), 'Übersicht 1', { token: 'of-bob' })");
+        js.run("ann.name('Ann'), bob.name('Bob'), ann.type('Hello')");
+        js.until("bob.text() === 'Hello' && ann.users() === 'Ann,Bob' && bob.users() === 'Ann,Bob'");
+        js.run("bob.type('!'), await bob.saved()");
+        assertEquals(List.of("doc/Übersicht 1"), spaces.list("", "", 10));
+
+        int port = server.port();
+        server.close();
+        spaces.close();
+        js.run("ann.type('x'.repeat(2_500_000))");
+        start(port);
+        server.document("Übersicht 1").update(document -> document.text("notes").insert(0, "> "));
+        js.until("bob.text().length === 2_500_008 && bob.text() === ann.text()");
+        assertEquals("> Hello", stored("Übersicht 1").substring(0, 7));
+    }
+
+    @Test
+    void userWhoReconnects_isSeenAgain_withANewClock() throws Exception {
+        js.run("ann = websocket('3.1', url, 'notes', { token: 'of-ann' }), ann.name('Ann')");
+        js.run("bob = hocuspocus(socket(url), 'notes', { token: 'of-bob' }), bob.name('Bob')");
+        js.run("carol = websocket('3.1', url, 'notes', { token: 'of-bob' })");
+        js.until("carol.users() === 'Ann,Bob'");
+        js.run("[ann, bob].forEach(each => clearInterval(each.provider.awareness._checkInterval))");
+        js.run("clocks = () => [ann, bob].map(each => carol.provider.awareness.meta.get(each.doc.clientID).clock)");
+        js.run("before = clocks(), ann.provider.shouldConnect = false, ann.provider.ws.terminate()");
+        js.run("line = bob.provider.configuration.websocketProvider, line.disconnect()");
+        js.until("carol.users() === ''");
+        js.run("ann.provider.connect(), line.connect(), 0");
+        js.until("carol.users() === 'Ann,Bob' && clocks().every((clock, index) => clock > before[index])");
+    }
+
+    @Test
+    void documentsOnOneSocket_areOpenedRefusedAndClosedOneByOne() throws Exception {
+        js.run("line = socket(url), one = hocuspocus(line, 'one', { token: 'of-ann', sessionAwareness: true })");
+        js.run("one.provider.sendStateless('early'), two = hocuspocus(line, 'two', { token: async () => 'of-ann' })");
+        js.run("denied = hocuspocus(line, 'three', { token: 'wrong' })");
+        js.run("one.type('1'), two.type('2'), denied.type('3'), await one.saved(), await two.saved()");
+        js.until("denied.events.includes('no access to this document') && one.events.includes('ann said early')");
+        server.editors().broadcast("two", "reload");
+        js.until("two.events.includes('reload')");
+        js.run("one.provider.destroy(), two.type('2'), await two.saved()");
+        assertEquals(0, server.editors().sessions("one"));
+        assertEquals(List.of("1", "22", ""), List.of(stored("one"), stored("two"), stored("three")));
+        js.run("more = ['a', 'b', 'c'].map(name => hocuspocus(line, name, { token: 'of-ann' }))");
+        js.until("more[2].events.includes('more than 3 documents on one socket')");
+    }
+
+    @Test
+    void editsWithoutWriteAccess_arriveWhenItReturns() throws Exception {
+        byToken.replaceAll((token, grant) -> YGrant.read(grant.user()));
+        js.run("ann = websocket('3.1', url, 'notes', { token: 'of-ann' }), await ann.saved()");
+        js.run("bob = hocuspocus(socket(url), 'notes', { token: 'of-bob' }), await bob.saved()");
+        js.run("ann.type('a'), bob.type('b'), ann.name('Ann'), bob.name('Bob')");
+        js.until("ann.users() === 'Ann,Bob'  && bob.users() === 'Ann,Bob'");
+        assertEquals("readonly 1", js.run("bob.events + ' ' + bob.provider.unsyncedChanges"));
+        assertEquals("", stored("notes"));
+
+        byToken.replaceAll((token, grant) -> YGrant.write(grant.user()));
+        server.editors().accessChanged("notes");
+        js.until("ann.text().length === 2 && bob.text() === ann.text() && !bob.provider.unsyncedChanges");
+
+        byToken.clear();
+        server.editors().accessChanged();
+        js.until("ann.events.includes(4403) && bob.events.includes('no access to this document')");
+        assertEquals(0, server.editors().sessions("notes"));
+    }
+
+    @Test
+    void provider_isAskedForANewToken() throws Exception {
+        byToken.put("first", YGrant.read("ann").validFor(Duration.ofSeconds(1)));
+        js.run("tokens = ['first'], ann = hocuspocus(socket(url), 'notes', { token: () => tokens.pop() ?? 'of-ann' })");
+        js.run("ann.type('Hello'), await ann.saved()");
+        assertEquals("Hello", stored("notes"));
+    }
+
+    @Test
+    void start_failsLoudly() {
+        assertThrows(
+                UncheckedIOException.class,
+                () -> YServer.builder(spaces).port(server.port()).start());
+        assertThrows(
+                IllegalStateException.class,
+                () -> YServer.builder(spaces).host("0.0.0.0").start());
+    }
+}

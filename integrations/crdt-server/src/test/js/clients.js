@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// The real providers for RealClients.java: each line of standard input is an expression, and gets a line with its result.
+import { createInterface } from 'node:readline'
+import { HocuspocusProvider, HocuspocusProviderWebsocket } from '@hocuspocus/provider'
+import WebSocket from 'ws'
+import { WebsocketProvider as Provider31 } from 'y-websocket'
+import { WebsocketProvider as Provider30 } from 'y-websocket-3.0'
+import * as Y from 'yjs'
+
+console.log = console.info = console.error // standard output is for answers
+
+const until = async condition => {
+  const end = Date.now() + 120_000
+  while (!condition()) {
+    if (Date.now() > end) throw new Error('never true: ' + condition)
+    await new Promise(resolve => setTimeout(resolve, 5))
+  }
+  return true
+}
+
+const page = (doc, provider, events) => ({
+  doc,
+  provider,
+  events,
+  text: () => doc.getText('notes').toString(),
+  type: text => doc.getText('notes').insert(doc.getText('notes').length, text),
+  name: user => provider.awareness.setLocalStateField('user', user),
+  users: () => [...provider.awareness.getStates().values()].map(state => state.user).filter(Boolean).sort().join(),
+  saved: () => until(() => provider.synced && !provider.unsyncedChanges)
+})
+
+Object.assign(globalThis, {
+  until,
+  websocket (version, url, name, params = {}) {
+    const doc = new Y.Doc()
+    const events = []
+    const Provider = version === '3.0' ? Provider30 : Provider31
+    const provider = new Provider(url, name, doc, { params, WebSocketPolyfill: WebSocket, disableBc: true, maxBackoffTime: 200 })
+    provider.on('connection-close', event => events.push(event?.code))
+    return page(doc, provider, events)
+  },
+  socket: url => new HocuspocusProviderWebsocket({ url, WebSocketPolyfill: WebSocket, delay: 100, minDelay: 100, maxDelay: 200 }),
+  hocuspocus (websocketProvider, name, options = {}) {
+    const doc = new Y.Doc()
+    const events = []
+    const provider = new HocuspocusProvider({
+      websocketProvider,
+      name,
+      document: doc,
+      onAuthenticated: ({ scope }) => events.push(scope),
+      onAuthenticationFailed: ({ reason }) => events.push(reason),
+      onStateless: ({ payload }) => events.push(payload),
+      ...options
+    })
+    provider.attach()
+    return page(doc, provider, events)
+  }
+})
+
+for await (const line of createInterface({ input: process.stdin })) {
+  try {
+    process.stdout.write('=' + await (0, eval)(`(async () => (${line}))()`) + '\n')
+  } catch (failure) {
+    process.stdout.write('!' + JSON.stringify(failure.stack) + '\n')
+  }
+}
+process.exit()

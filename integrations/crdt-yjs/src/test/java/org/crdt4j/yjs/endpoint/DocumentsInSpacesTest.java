@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import static org.crdt4j.faults.Line.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.faults.Line;
+import org.crdt4j.faults.Processes;
+import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.history.Revision;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.yjs.YDocument;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Editors at several processes on one store. The token is the name of the user. */
+final class DocumentsInSpacesTest {
+
+    private static final String SPACE = "doc/notes";
+
+    private final AtomicLong now = new AtomicLong();
+    private final Processes processes = new Processes(new MemoryStore());
+    private final Running first = processes.start(SpacesBuilder::keepHistory);
+    private final YEditors dublin = editors(first);
+
+    private YEditors editors(Running process) {
+        YEditors.Builder builder = YEditors.builder(process.spaces()).access(request -> YGrant.write(request.token()));
+        builder.nanoTime = now::get;
+        return builder.build();
+    }
+
+    @AfterEach
+    void close() {
+        processes.close();
+    }
+
+    private static Page open(YEditors editors, String user) {
+        return new Page(editors, "notes", user).saved();
+    }
+
+    private static String text(YEditors editors) {
+        return editors.document("notes").read(document -> document.text("notes").value());
+    }
+
+    @Test
+    void edit_isAcknowledgedAndPassedOn_onlyWhenItIsStored() {
+        Page ann = open(dublin, "ann");
+        Page bob = open(dublin, "bob");
+        Line.Held commit = first.line().holdBefore("append");
+        ann.type("Hello");
+        dublin.document("notes").update(document -> document.text("notes").insert(0, "> "));
+        commit.awaitArrival();
+        Page carol = new Page(dublin, "notes", "carol").read();
+        assertEquals(1, ann.read().unsynced);
+        assertEquals("", bob.read().text());
+        assertFalse(carol.isSynced);
+        commit.resume();
+        ann.saved().until(() -> ann.text().equals("> Hello"));
+        bob.until(() -> bob.text().equals("> Hello"));
+        assertEquals("> Hello", carol.saved().text());
+    }
+
+    @Test
+    void slowLoad_synchronisesNobodyEarly_andHoldsUpNoOtherDocument() {
+        Page ann = open(editors(processes.start()), "ann");
+        ann.type("Hello");
+        ann.saved();
+        Line.Held load = first.line().holdBefore("read");
+        CompletableFuture<Page> bob = CompletableFuture.supplyAsync(() -> open(dublin, "bob"));
+        load.awaitArrival();
+        new Page(dublin, "other", "carol").saved();
+        assertFalse(bob.isDone());
+        load.resume();
+        assertEquals("Hello", Processes.done(bob).text());
+    }
+
+    @Test
+    void storeThatDoesNotAnswer_letsTheBrowserTryAgain() {
+        first.line().cut();
+        Page ann = new Page(dublin, "notes", "ann").read();
+        assertEquals(YSession.FAILED, ann.closeCode);
+        assertFalse(ann.isSynced);
+        first.line().mend();
+        ann.connect(dublin);
+        ann.saved();
+    }
+
+    @Test
+    void document_isUnloadedAfterItsLastEditor() {
+        Page ann = open(dublin, "ann");
+        ann.type("Hello");
+        assertEquals(1, first.spaces().stats().loaded());
+        ann.leave();
+        until(() -> first.spaces().stats().loaded() == 0);
+        assertEquals("Hello", open(dublin, "bob").text());
+    }
+
+    @Test
+    void twoProcesses_shareEditsCursorsAndBroadcasts_andStoreOnlyTheEdits() {
+        YEditors madrid = editors(processes.start());
+        Page ann = open(dublin, "ann");
+        ann.say(7, 1, "\"Ann\"");
+        Page bob = open(madrid, "bob");
+        bob.until(() -> bob.present.containsKey(7L));
+        bob.say(8, 1, "\"Bob\"");
+        bob.type("Hello");
+        ann.until(() -> ann.present.containsKey(8L) && ann.text().equals("Hello"));
+        madrid.broadcast("notes", "reload");
+        ann.until(() -> ann.events.contains("reload"));
+        now.addAndGet(SharedPresence.PAUSE_NANOS);
+        bob.leave();
+        ann.until(() -> ann.present.equals(Map.of(7L, "\"Ann\"")));
+        assertEquals(1, processes.store.heads(List.of(SPACE)).get(SPACE).position());
+    }
+
+    @Test
+    void cursorAtOneProcess_sendsNoSignals() {
+        Page ann = open(dublin, "ann");
+        for (int clock = 1; clock <= 20; clock++) {
+            now.addAndGet(SharedPresence.PAUSE_NANOS);
+            ann.say(7, clock, "{}");
+        }
+        Line.Held last = first.line().holdAfter("signal");
+        dublin.broadcast("notes", "last");
+        last.awaitArrival();
+        assertTrue(first.line().calls("signal") <= 2, "the greeting and the broadcast");
+        last.resume();
+    }
+
+    @Test
+    void usersOfASilentProcess_disappear() {
+        Page ann = open(editors(processes.start()), "ann");
+        ann.say(7, 1, "\"Ann\"");
+        Page bob = open(dublin, "bob");
+        bob.until(() -> bob.present.containsKey(7L));
+        bob.until(() -> now.addAndGet(SignalledPresence.BEAT_NANOS) > 0 && bob.present.isEmpty());
+    }
+
+    @Test
+    void afterAFence_browsersSendAgainWhatWasLost_andNeverSawTheServersLostEdit() {
+        Page ann = open(dublin, "ann");
+        Line.Held commit = first.line().holdBefore("append");
+        ann.type("Hello");
+        commit.awaitArrival();
+        dublin.document("notes").update(document -> document.text("notes").insert(0, "lost"));
+        first.line().loseLease();
+        YEditors madrid = editors(processes.start());
+        commit.resume();
+        ann.until(() -> ann.closeCode == YSession.RECONNECT);
+        assertEquals(1, ann.unsynced);
+        ann.connect(dublin);
+        ann.saved();
+        until(() -> text(madrid).equals("Hello"));
+        madrid.document("notes").update(document -> document.text("notes").insert(0, "> "));
+        ann.until(() -> ann.text().equals("> Hello"));
+    }
+
+    @Test
+    void serverEdits_keepTheirClientId_acrossRestarts() {
+        for (int start = 0; start < 3; start++) {
+            Running process = processes.start();
+            editors(process)
+                    .document("notes")
+                    .update(document -> document.text("notes").insert(0, "x"));
+            process.spaces().close();
+        }
+        assertEquals("xxx", text(dublin));
+        assertEquals(
+                1,
+                Messages.clocksOf(dublin.document("notes").read(YDocument::stateVector))
+                        .size());
+    }
+
+    @Test
+    void history_namesTheUsers_evenInOneCommit() {
+        Page ann = open(dublin, "ann");
+        Page bob = open(dublin, "bob\n");
+        Line.Held commit = first.line().holdBefore("append");
+        ann.type("a");
+        commit.awaitArrival();
+        bob.type("b");
+        dublin.document("notes").update(document -> document.text("notes").insert(0, "j"));
+        ann.type("x".repeat(300_000));
+        commit.resume();
+        ann.saved();
+        assertEquals(
+                List.of("ann", "process-0", "bob?", "ann"),
+                first.space(SPACE).history().revisions(10).stream()
+                        .map(Revision::author)
+                        .toList());
+    }
+
+    @Test
+    void deletedSpace_closesItsDocument_andNoCopyBringsItBack() {
+        Page ann = open(dublin, "ann");
+        ann.type("Hello");
+        ann.saved();
+        processes.start().space(SPACE).delete();
+        ann.until(() -> ann.events.contains("closed: the document was deleted"));
+        ann.events.clear();
+        ann.connect(dublin);
+        ann.until(() -> ann.events.contains("closed: the document was deleted"));
+        assertEquals("", open(dublin, "bob").text());
+    }
+
+    @Test
+    void grantThatEnds_isRenewedWithANewToken_orEndsTheConnection() {
+        YEditors.Builder builder = YEditors.builder(first.spaces())
+                .access(request -> (request.token().equals("new") ? YGrant.read("ann") : YGrant.write("ann"))
+                        .validFor(Duration.ofMinutes(5)));
+        builder.nanoTime = now::get;
+        YEditors editors = builder.build();
+        Page ann = open(editors, "old");
+        Page asleep = open(editors, "old");
+        ann.token = "new";
+        now.addAndGet(Duration.ofSeconds(280).toNanos());
+        assertEquals(List.of("read-write", "readonly"), ann.read().events);
+        now.addAndGet(Duration.ofSeconds(20).toNanos());
+        assertEquals(0, ann.read().closeCode);
+        assertEquals(YSession.RECONNECT, asleep.closeCode);
+    }
+
+    @Test
+    void fullDocument_takesTheRefusedEdits_whenThereIsRoomAgain() {
+        YEditors.Builder builder = YEditors.builder(first.spaces())
+                .access(request -> YGrant.write(request.token()))
+                .limits(YLimits.defaults().withDocumentBytes(10_000));
+        builder.nanoTime = now::get;
+        YEditors editors = builder.build();
+        Page ann = open(editors, "ann");
+        ann.type("x".repeat(9_000));
+        ann.saved().type("y".repeat(5_000));
+        ann.type("!");
+        assertEquals(2, ann.read().unsynced);
+        ann.document.text("notes").delete(0, 9_000);
+        now.addAndGet(Duration.ofSeconds(10).toNanos());
+        ann.saved();
+        assertEquals("y".repeat(5_000) + "!", text(editors));
+    }
+
+    @Test
+    @Tag("slow")
+    void offlineEditsOfAWholeDocument_arriveInOneMessage() {
+        YDocument offline = new YDocument();
+        for (int picture = 0; picture < 15; picture++) {
+            offline.map("files").put("picture" + picture, "A".repeat(1 << 20));
+        }
+        Page ann = open(dublin, "ann");
+        ann.document.apply(offline.encode());
+        ann.connect(dublin);
+        ann.saved();
+        assertEquals(
+                15,
+                open(editors(processes.start()), "bob")
+                        .document
+                        .map("files")
+                        .keys()
+                        .size());
+        assertEquals("ann", first.space(SPACE).history().revisions(1).get(0).author());
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
+import org.crdt4j.faults.Line;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.wire.ByteInput;
+import org.crdt4j.yjs.wire.ByteOutput;
+
+/** A Hocuspocus provider with one document on a socket of its own. It reads only within {@link #until}. */
+final class Page implements SocketConnection {
+
+    final YDocument document = new YDocument();
+    final Map<Long, String> present = new TreeMap<>();
+    final List<String> events = new ArrayList<>();
+    final Queue<byte[]> arrived = new ConcurrentLinkedQueue<>();
+    String token;
+    int unsynced;
+    boolean isSynced;
+    volatile int closeCode;
+
+    private final String name;
+    private YEditors editors;
+    private SocketSession session;
+
+    Page(YEditors editors, String name, String token) {
+        this.name = name;
+        this.token = token;
+        document.onChange(change -> {
+            if (change.isLocal()) {
+                unsynced++;
+                sync(Messages.UPDATE, change.update());
+            }
+        });
+        connect(editors);
+    }
+
+    void connect(YEditors to) {
+        if (session != null) {
+            session.closed();
+        }
+        arrived.clear();
+        closeCode = 0;
+        isSynced = false;
+        unsynced = 1;
+        editors = to;
+        session = to.open(Handshake.of("/", Map.of(), null), this);
+        sendToken();
+        sync(Messages.STATE_VECTOR, document.stateVector());
+    }
+
+    void leave() {
+        session.closed();
+    }
+
+    private void sendToken() {
+        session.receive(message(Messages.AUTHENTICATION).octet(0).string(token).toBytes());
+    }
+
+    private ByteOutput message(int kind) {
+        return new ByteOutput().string(name).octet(kind);
+    }
+
+    private void sync(int step, byte[] content) {
+        session.receive(message(Messages.SYNC).octet(step).octets(content).toBytes());
+    }
+
+    void say(long client, long clock, String json) {
+        ByteOutput states = Messages.states(Map.of(client, new ClientState(clock, json)));
+        session.receive(message(Messages.PRESENCE).part(states).toBytes());
+    }
+
+    void type(String text) {
+        document.text("notes").insert(document.text("notes").length(), text);
+    }
+
+    String text() {
+        return document.text("notes").value();
+    }
+
+    Page saved() {
+        return until(() -> isSynced && unsynced == 0);
+    }
+
+    Page read() {
+        return until(() -> true);
+    }
+
+    Page until(BooleanSupplier condition) {
+        Line.until(() -> {
+            editors.tick();
+            for (byte[] next = arrived.poll(); next != null; next = arrived.poll()) {
+                take(new ByteInput(next));
+            }
+            return condition.getAsBoolean();
+        });
+        return this;
+    }
+
+    private void take(ByteInput in) {
+        String unused = in.string();
+        switch (in.octet()) {
+            case Messages.SYNC -> {
+                int step = in.octet();
+                if (step == Messages.STATE_VECTOR) {
+                    sync(Messages.ANSWER, document.updateSince(in.octets()));
+                } else {
+                    document.apply(in.octets());
+                    isSynced |= step == Messages.ANSWER;
+                }
+            }
+            case Messages.PRESENCE ->
+                Messages.statesOf(in.part())
+                        .forEach((client, state) ->
+                                present.compute(client, (same, before) -> state.isGone() ? null : state.json()));
+            case Messages.AUTHENTICATION -> {
+                if (in.octet() == 0) {
+                    sendToken();
+                } else {
+                    events.add(in.string());
+                }
+            }
+            case Messages.STATUS -> unsynced -= in.octet();
+            case Messages.STATELESS -> events.add(in.string());
+            case Messages.CLOSE -> events.add("closed: " + in.string());
+            default -> events.add("asked for awareness");
+        }
+    }
+
+    @Override
+    public void send(byte[] message) {
+        if (closeCode == 0) {
+            arrived.add(message);
+        }
+    }
+
+    @Override
+    public long queuedBytes() {
+        return 0;
+    }
+
+    @Override
+    public void close(int code, String reason) {
+        closeCode = code;
+    }
+}
