@@ -18,7 +18,8 @@ final class SnippetsTest {
 
     private static final List<Path> SOURCES = List.of(
             Path.of("src/test/java/org/crdt4j/examples/snippets"),
-            Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"));
+            Path.of("../integrations/crdt4j-spring-boot-starter/src/test/java/org/crdt4j/spring/snippets"),
+            Path.of("../integrations/crdt4j-spring-boot-starter/src/test-support/java/org/crdt4j/spring/shop"));
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
     /* The Javadoc of packages that contains code. */

@@ -3,6 +3,7 @@ package org.crdt4j.spring;
 
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.Spaces;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -12,20 +13,27 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** The health of the replica, under the name {@code crdt4j}. */
+/** The health entries {@code crdt4j} of the replica and {@code crdt4jSpaces}, in Spring Boot 4. */
 @AutoConfiguration(after = CrdtAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
-@ConditionalOnBean(Replica.class)
 @ConditionalOnEnabledHealthIndicator("crdt4j")
 class CrdtHealthAutoConfiguration {
 
     @Bean
+    @ConditionalOnBean(Replica.class)
     HealthIndicator crdt4jHealthIndicator(Replica replica, ObjectProvider<GossipNode> node) {
-        return () -> {
-            ReplicaHealth health = ReplicaHealth.of(replica, node.getIfAvailable());
-            return (health.isUp() ? Health.up() : Health.down())
-                    .withDetails(health.details())
-                    .build();
-        };
+        return () -> health(HealthReport.of(replica, node.getIfAvailable()));
+    }
+
+    @Bean
+    @ConditionalOnBean(Spaces.class)
+    HealthIndicator crdt4jSpacesHealthIndicator(Spaces spaces) {
+        return () -> health(HealthReport.of(spaces));
+    }
+
+    private static Health health(HealthReport report) {
+        return (report.isUp() ? Health.up() : Health.down())
+                .withDetails(report.details())
+                .build();
     }
 }

@@ -4,19 +4,26 @@ package org.crdt4j.spring;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.spaces.Spaces;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** The meters of the node in the registries of the application. */
+/** The meters of the node and of the spaces in the registries of the application. */
 @AutoConfiguration(after = CrdtAutoConfiguration.class)
 @ConditionalOnClass(MeterBinder.class)
-@ConditionalOnBean(GossipNode.class)
 class CrdtMetricsAutoConfiguration {
 
     @Bean
+    @ConditionalOnBean(GossipNode.class)
     MeterBinder crdt4jMetrics(GossipNode node) {
         return registry -> MicrometerMetrics.bind(node, registry);
+    }
+
+    @Bean
+    @ConditionalOnBean(Spaces.class)
+    MeterBinder crdt4jSpacesMetrics(Spaces spaces) {
+        return new SpacesMeters(spaces);
     }
 }

@@ -10,15 +10,20 @@ import org.crdt4j.net.transport.PeerAddress;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
 
 /**
- * The settings of the replica and its node. The descriptions below become the metadata that editors show.
+ * The settings of the starter. The descriptions below become the metadata that editors show.
  *
- * @param name Name of the replica in logs and metrics. Each instance needs its own with TLS. By default spring.application.name.
+ * @param name Name of the instance in logs, metrics and the history of spaces. Each instance needs its own with TLS. By default spring.application.name.
  * @param values Classes that are stored as values, by number. The numbers start at 100, are the same at all instances, and never change.
  * @param timeToLive How long the objects with a name prefix stay after their last change, by prefix. Write the prefix in brackets, as in time-to-live[cart/]=30d.
  * @param storage Where the replica keeps its data.
  * @param node How the replica is synchronised with others.
+ * @param spaces Data by user or document, in the database.
+ * @param cache The cache manager.
+ * @param editors The WebSocket for Yjs editors.
  */
 @ConfigurationProperties("crdt4j")
 record CrdtProperties(
@@ -26,7 +31,14 @@ record CrdtProperties(
         @DefaultValue Map<Integer, Class<?>> values,
         @DefaultValue Map<String, Duration> timeToLive,
         @DefaultValue Storage storage,
-        @DefaultValue Node node) {
+        @DefaultValue Node node,
+        @DefaultValue Spaces spaces,
+        @DefaultValue Cache cache,
+        @DefaultValue Editors editors) {
+
+    String nameIn(Environment environment) {
+        return name != null ? name : environment.getProperty("spring.application.name", "crdt4j");
+    }
 
     /**
      * Where the replica keeps its data.
@@ -49,8 +61,10 @@ record CrdtProperties(
      * @param secrets Shared secret of the cluster, at least 16 characters, best 32 random bytes as text. Several, separated by commas, while it is replaced.
      * @param sslBundle Name of the SSL bundle for TLS between nodes.
      * @param insecure Whether to allow addresses beyond this machine without a secret or TLS.
-     * @param catchUpTimeout How long the start of the application waits for the data of a peer. Only if there are seeds.
-     * @param leave Whether the node leaves the cluster for good when the application ends. By default only without a storage directory.
+     * @param catchUpTimeout How long the start of the application waits for the data of a peer; longer while objects keep arriving. Only if there are seeds.
+     * @param leave Whether the node leaves the cluster for good when the application ends. By default only without a storage.
+     * @param retireAfter How long a member without storage must be dead before it is retired.
+     * @param retireManually Whether the node retires no member by itself.
      */
     record Node(
             @DefaultValue("true") boolean enabled,
@@ -62,7 +76,9 @@ record CrdtProperties(
             @Nullable String sslBundle,
             @DefaultValue("false") boolean insecure,
             @DefaultValue("5s") Duration catchUpTimeout,
-            @Nullable Boolean leave) {
+            @Nullable Boolean leave,
+            @DefaultValue("1h") Duration retireAfter,
+            @DefaultValue("false") boolean retireManually) {
 
         /* A wrong address is refused here, since Spring then names the property. */
         Node {
@@ -78,6 +94,75 @@ record CrdtProperties(
         public String toString() {
             return "Node[listen=" + listen + ", advertise=" + advertise + ", seeds=" + seeds + ", cluster=" + cluster
                     + "]";
+        }
+    }
+
+    /**
+     * Data by user or document, in the database.
+     *
+     * @param enabled Whether to open spaces in the DataSource. There is then no replica, unless a property of its node or storage is set.
+     * @param createSchema Whether to create the tables if they are missing.
+     * @param memory Heap for the loaded spaces. By default a quarter of the maximum.
+     * @param unloadAfter Time without use after which a space is unloaded.
+     * @param lease How long the instance keeps its identity without reaching the database. Choose more than a failover takes.
+     * @param pollEvery How often the database is asked for changes of the loaded spaces.
+     * @param patience How long loading waits for memory, and closing for a commit.
+     * @param keepHistory Whether to keep the history of all spaces. All instances need the same setting.
+     * @param keepHistoryFor Keeps the history for this time, not for ever.
+     * @param endpoint The WebSocket for clients.
+     */
+    record Spaces(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue("true") boolean createSchema,
+            @Nullable DataSize memory,
+            @DefaultValue("5m") Duration unloadAfter,
+            @DefaultValue("30s") Duration lease,
+            @DefaultValue("1s") Duration pollEvery,
+            @DefaultValue("30s") Duration patience,
+            @DefaultValue("false") boolean keepHistory,
+            @Nullable Duration keepHistoryFor,
+            @DefaultValue Endpoint endpoint) {}
+
+    /**
+     * The WebSocket for clients of spaces.
+     *
+     * @param path Path at which clients connect, such as /spaces. Needs a SpaceAccess bean.
+     * @param origins Pages of other hosts that may connect, such as https://app.example.com.
+     */
+    record Endpoint(@Nullable String path, @DefaultValue List<String> origins) {}
+
+    /**
+     * The WebSocket for Yjs editors.
+     *
+     * @param path Path at which editors connect, such as /documents. Needs crdt-yjs and an EditorAccess bean.
+     * @param origins Pages of other hosts that may connect, such as https://app.example.com.
+     */
+    record Editors(@Nullable String path, @DefaultValue List<String> origins) {}
+
+    /**
+     * The cache manager.
+     *
+     * @param enabled Whether to provide a CacheManager whose evictions reach all instances. Needs Caffeine.
+     * @param maximumSize Largest number of entries of a cache.
+     * @param timeToLive How long an entry is kept. It is never stale for longer, even at an instance that is cut off.
+     * @param maximumSizeOf Largest number of entries, by the name of a cache.
+     * @param timeToLiveOf How long an entry is kept, by the name of a cache.
+     */
+    record Cache(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue("10000") long maximumSize,
+            @DefaultValue("10m") Duration timeToLive,
+            @DefaultValue Map<String, Long> maximumSizeOf,
+            @DefaultValue Map<String, Duration> timeToLiveOf) {
+
+        /* Caches are created on first use, which is too late for a refusal. */
+        Cache {
+            if (maximumSize < 0
+                    || timeToLive.isNegative()
+                    || maximumSizeOf.values().stream().anyMatch(size -> size < 0)
+                    || timeToLiveOf.values().stream().anyMatch(Duration::isNegative)) {
+                throw new IllegalArgumentException("the size and the time to live of a cache must not be negative");
+            }
         }
     }
 }

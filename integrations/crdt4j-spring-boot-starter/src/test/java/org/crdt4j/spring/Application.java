@@ -2,6 +2,9 @@
 package org.crdt4j.spring;
 
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -20,11 +23,21 @@ final class Application {
     @EnableAutoConfiguration
     static class Whole {}
 
-    /** The replica and its node, which starts faster. */
+    /** Only the starter, which starts faster. */
     @ImportAutoConfiguration(CrdtAutoConfiguration.class)
     static class Small {}
 
     private Application() {}
+
+    static void await(BooleanSupplier condition) {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError("the condition did not come true");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
 
     static ConfigurableApplicationContext start(Class<?> beans, String... properties) {
         return start(WebApplicationType.NONE, Small.class, beans, properties);

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import java.util.List;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.SpaceEndpoint;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.servlet.SocketServlet;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.endpoint.YEditors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The WebSockets for clients of spaces and for editors. Neither starts without a bean that decides on access. */
+@Configuration(proxyBeanMethods = false)
+class EndpointsConfiguration {
+
+    private static final String CLIENTS = "crdt4j.spaces.endpoint.path";
+    private static final String EDITORS = "crdt4j.editors.path";
+    private static final String YJS = "org.crdt4j.yjs.endpoint.YEditors";
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(CLIENTS)
+    static class Clients {
+
+        @Bean
+        @ConditionalOnMissingBean
+        SpaceEndpoint crdt4jSpaceEndpoint(@Nullable Spaces spaces, @Nullable SpaceAccess access) {
+            SpaceAccess rules =
+                    required(access, CLIENTS + " needs a SpaceAccess bean, which says who may use which space");
+            return SpaceEndpoint.builder(
+                            required(spaces, CLIENTS + " needs crdt4j.spaces.enabled=true"),
+                            rules::authenticate,
+                            rules::of)
+                    .build();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(EDITORS)
+    @ConditionalOnClass(name = YJS)
+    static class Editors {
+
+        @Bean
+        static ReplicaCustomizer crdt4jDocumentType() {
+            return replica -> replica.type(ReplicatedYDocument.type());
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        YEditors crdt4jEditors(@Nullable Spaces spaces, @Nullable Replica replica, @Nullable EditorAccess access) {
+            EditorAccess rules =
+                    required(access, EDITORS + " needs an EditorAccess bean, which says who may open which document");
+            YEditors.Builder builder = spaces != null
+                    ? YEditors.builder(spaces)
+                    : YEditors.builder(required(replica, EDITORS + " needs spaces or a replica"));
+            return builder.access(rules::grant).build();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(CLIENTS)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class ClientsServlet {
+
+        @Bean
+        ServletRegistrationBean<SocketServlet> crdt4jSpacesServlet(SpaceEndpoint endpoint, CrdtProperties properties) {
+            CrdtProperties.Endpoint settings = properties.spaces().endpoint();
+            return Servlets.of(endpoint, CLIENTS, settings.path(), settings.origins());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(EDITORS)
+    @ConditionalOnClass(name = YJS)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class EditorsServlet {
+
+        @Bean
+        ServletRegistrationBean<SocketServlet> crdt4jEditorsServlet(YEditors editors, CrdtProperties properties) {
+            return Servlets.of(
+                    editors,
+                    EDITORS,
+                    properties.editors().path(),
+                    properties.editors().origins());
+        }
+    }
+
+    /** Loaded only if the application has servlets. */
+    private static final class Servlets {
+
+        static ServletRegistrationBean<SocketServlet> of(
+                SocketEndpoint endpoint, String property, @Nullable String path, List<String> origins) {
+            if (path == null || !path.startsWith("/") || path.endsWith("/") || path.contains("*")) {
+                throw new IllegalArgumentException(property + " must be a path such as /shared, not '" + path + "'");
+            }
+            ServletRegistrationBean<SocketServlet> registration = new ServletRegistrationBean<>(
+                    new SocketServlet(endpoint, origins.toArray(String[]::new)), path + "/*");
+            registration.setName(property);
+            registration.setLoadOnStartup(1);
+            return registration;
+        }
+    }
+
+    @Bean
+    @ConditionalOnProperty(EDITORS)
+    @ConditionalOnMissingClass(YJS)
+    SmartInitializingSingleton crdt4jEditorsWithoutYjs() {
+        throw new IllegalStateException(EDITORS + " needs the dependency org.crdt4j:crdt-yjs");
+    }
+
+    private static <T> T required(@Nullable T bean, String complaint) {
+        if (bean == null) {
+            throw new IllegalStateException(complaint);
+        }
+        return bean;
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.net.storage.DurableStorage;
+import org.crdt4j.net.transport.KeyRing;
+import org.crdt4j.net.transport.PeerAddress;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.Storage;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** The replica and its node. */
+@Configuration(proxyBeanMethods = false)
+class ReplicaConfiguration {
+
+    /** An application with spaces gets a replica only if it has a setting for one. */
+    static final class IsWanted implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Binder binder = Binder.get(context.getEnvironment());
+            Bindable<Map<String, Object>> any = Bindable.mapOf(String.class, Object.class);
+            return !context.getEnvironment()
+                            .getProperty("crdt4j.spaces.enabled", "")
+                            .equalsIgnoreCase("true")
+                    || binder.bind("crdt4j.node", any).isBound()
+                    || binder.bind("crdt4j.storage", any).isBound();
+        }
+    }
+
+    @Bean(destroyMethod = "close")
+    @ConditionalOnMissingBean
+    @Conditional(IsWanted.class)
+    Replica crdt4jReplica(
+            CrdtProperties properties,
+            Environment environment,
+            Codec codec,
+            ObjectProvider<Storage> storages,
+            ObjectProvider<ReplicaCustomizer> customizers) {
+        ReplicaBuilder builder = Replica.builder(properties.nameIn(environment)).codec(codec);
+        properties.timeToLive().forEach(builder::timeToLive);
+        Path directory = properties.storage().directory();
+        storages.ifAvailable(storage -> {
+            if (directory != null) {
+                throw new IllegalStateException(
+                        "the replica has two storages: remove crdt4j.storage.directory or the Storage bean");
+            }
+            builder.storage(storage);
+        });
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        if (directory != null) {
+            builder.storage(DurableStorage.open(directory, properties.storage().durability()));
+        }
+        return builder.open();
+    }
+
+    @Bean
+    static NodeStartup crdt4jNodeStartup() {
+        return new NodeStartup();
+    }
+
+    @Bean
+    static NodeShutdown crdt4jNodeShutdown() {
+        return new NodeShutdown();
+    }
+
+    /* No method of its own ends it: NodeShutdown does. */
+    @Bean(name = NodeStartup.NODE, destroyMethod = "")
+    @ConditionalOnMissingBean
+    @ConditionalOnBean(Replica.class)
+    @ConditionalOnProperty(prefix = "crdt4j.node", name = "enabled", havingValue = "true", matchIfMissing = true)
+    GossipNode crdt4jNode(
+            Replica replica,
+            CrdtProperties properties,
+            ObjectProvider<Storage> storages,
+            ObjectProvider<SslBundles> bundles,
+            ObjectProvider<GossipNodeCustomizer> customizers,
+            NodeShutdown shutdown) {
+        GossipNode.Builder builder = builder(replica, properties.node(), bundles);
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        boolean isStored = properties.storage().directory() != null
+                || storages.stream().findAny().isPresent();
+        GossipNode node = builder.start();
+        shutdown.endWithReplica(
+                node, Objects.requireNonNullElse(properties.node().leave(), !isStored));
+        if (!node.hasData() || !properties.node().seeds().isEmpty()) {
+            NodeStartup.awaitData(node, properties.node().catchUpTimeout());
+        }
+        return node;
+    }
+
+    @Bean
+    @ConditionalOnBean(GossipNode.class)
+    @ConditionalOnMissingBean(ApplicationAvailability.class)
+    ApplicationAvailabilityBean applicationAvailability(ObjectProvider<GossipNode> nodes) {
+        return new DataAvailability(() -> nodes.stream().allMatch(GossipNode::hasData));
+    }
+
+    private static GossipNode.Builder builder(
+            Replica replica, CrdtProperties.Node settings, ObjectProvider<SslBundles> bundles) {
+        PeerAddress listen = PeerAddress.parse(settings.listen());
+        GossipNode.Builder builder = GossipNode.builder(replica)
+                .listen(listen.host(), listen.port())
+                .seeds(settings.seeds())
+                .cluster(settings.cluster())
+                .retireAfter(settings.retireAfter());
+        if (settings.retireManually()) {
+            builder.retireManually();
+        }
+        if (settings.advertise() != null) {
+            PeerAddress advertised = PeerAddress.parse(settings.advertise());
+            builder.advertise(advertised.host(), advertised.port());
+        }
+        if (!settings.secrets().isEmpty()) {
+            builder.secrets(KeyRing.of(settings.secrets().stream()
+                    .map(secret -> secret.strip().getBytes(StandardCharsets.UTF_8))
+                    .toArray(byte[][]::new)));
+        }
+        if (settings.sslBundle() != null) {
+            builder.tls(BundleContext.following(bundles.getObject(), settings.sslBundle()));
+        }
+        return settings.insecure() ? builder.insecure() : builder;
+    }
+}

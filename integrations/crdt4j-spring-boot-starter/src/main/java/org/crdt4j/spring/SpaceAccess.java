@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import java.security.Principal;
+import java.util.Optional;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.sync.Access;
+
+/** The bean that says what clients may do at {@code crdt4j.spaces.endpoint.path}. */
+@FunctionalInterface
+public interface SpaceAccess {
+
+    /** Returns what a user may do with the space of a name. It is asked for each request and answer, from several threads, so keep it fast. */
+    Access of(Principal user, String space);
+
+    /**
+     * Returns who is at a client, or nothing to turn it away. By default this is the user that the web server, or Spring Security, has
+     * authenticated when the socket was opened. Override it to check the token, which is asked about again every minute.
+     */
+    default Optional<Principal> authenticate(String token, Handshake handshake) {
+        return handshake.principal();
+    }
+}

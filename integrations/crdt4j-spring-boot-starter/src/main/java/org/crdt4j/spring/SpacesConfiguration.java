@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import javax.sql.DataSource;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.store.Store;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/** The spaces and their store. Each bean is a parameter of the next, so Spring closes the spaces before the pool. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(name = "crdt4j.spaces.enabled", havingValue = "true")
+@ConditionalOnMissingBean(Spaces.class)
+class SpacesConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    @DependsOnDatabaseInitialization
+    Store crdt4jStore(DataSource dataSource, CrdtProperties properties) {
+        JdbcStore store = JdbcStore.of(dataSource);
+        return properties.spaces().createSchema() ? store.createSchema() : store;
+    }
+
+    @Bean
+    @DependsOnDatabaseInitialization
+    Spaces crdt4jSpaces(
+            Store store,
+            Codec codec,
+            CrdtProperties properties,
+            Environment environment,
+            ObjectProvider<SpacesCustomizer> customizers) {
+        CrdtProperties.Spaces settings = properties.spaces();
+        SpacesBuilder builder = Spaces.builder(properties.nameIn(environment))
+                .store(OutsideTransactions.keep(store))
+                .codec(codec)
+                .unloadAfter(settings.unloadAfter())
+                .lease(settings.lease())
+                .pollEvery(settings.pollEvery())
+                .patience(settings.patience());
+        properties.timeToLive().forEach(builder::timeToLive);
+        if (settings.memory() != null) {
+            builder.memory(settings.memory().toBytes());
+        }
+        if (settings.keepHistoryFor() != null) {
+            builder.keepHistory(settings.keepHistoryFor());
+        } else if (settings.keepHistory()) {
+            builder.keepHistory();
+        }
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return builder.open();
+    }
+}

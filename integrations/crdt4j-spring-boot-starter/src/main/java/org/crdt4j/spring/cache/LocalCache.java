@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring.cache;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
+
+/** Spring's view of the entries. Subclasses differ in what they know about a {@code put}. */
+abstract sealed class LocalCache implements Cache permits DirectCache, CallCache {
+
+    final Entries entries;
+
+    LocalCache(Entries entries) {
+        this.entries = entries;
+    }
+
+    @Override
+    public final String getName() {
+        return entries.name;
+    }
+
+    @Override
+    public final Object getNativeCache() {
+        return entries.values;
+    }
+
+    @Override
+    public @Nullable ValueWrapper get(Object key) {
+        return entries.find(key);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public final <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+        ValueWrapper found = get(key);
+        Object value = found == null ? null : found.get();
+        if (value != null && type != null && !type.isInstance(value)) {
+            throw new IllegalStateException(
+                    "the cached value is a " + value.getClass().getName() + ", not a " + type.getName());
+        }
+        return (T) value;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public final <T> @Nullable T get(Object key, Callable<T> loader) {
+        ValueWrapper found = entries.find(key);
+        if (found != null) {
+            return (T) found.get();
+        }
+        try {
+            return (T) entries.load(key, () -> call(loader)).join();
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw new ValueRetrievalException(key, loader, failure.getCause());
+        }
+    }
+
+    private static CompletableFuture<?> call(Callable<?> loader) {
+        try {
+            return CompletableFuture.completedFuture(loader.call());
+        } catch (Exception failure) {
+            return CompletableFuture.failedFuture(new CompletionException(failure));
+        }
+    }
+
+    @Override
+    public final @Nullable CompletableFuture<?> retrieve(Object key) {
+        ValueWrapper found = get(key);
+        return found == null ? null : CompletableFuture.completedFuture(found);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public final <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+        ValueWrapper found = entries.find(key);
+        CompletableFuture<?> value =
+                found != null ? CompletableFuture.completedFuture(found.get()) : entries.load(key, loader);
+        return (CompletableFuture<T>) value;
+    }
+
+    @Override
+    public final @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+        synchronized (entries) {
+            long since = entries.invalidations.now();
+            ValueWrapper found = entries.find(key);
+            if (found == null) {
+                entries.fill(key, value, since);
+            }
+            return found;
+        }
+    }
+
+    @Override
+    public final void evict(Object key) {
+        entries.evict(key);
+    }
+
+    @Override
+    public final void clear() {
+        entries.clear();
+    }
+}

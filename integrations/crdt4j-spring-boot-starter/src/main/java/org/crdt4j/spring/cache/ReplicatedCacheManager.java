@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.replica.ReplicaObjects;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+
+/** Creates the caches on first use. Thread-safe. */
+@InternalApi
+public final class ReplicatedCacheManager implements CacheManager {
+
+    private final Map<String, Entries> caches = new ConcurrentHashMap<>();
+    private final ReplicaObjects objects;
+    private final ToLongFunction<String> sizes;
+    private final Function<String, Duration> lifetimes;
+
+    /**
+     * Creates the manager.
+     *
+     * @param objects carries the invalidations
+     * @param sizes the largest number of entries, by the name of a cache
+     * @param lifetimes how long an entry is kept, by the name of a cache
+     */
+    public ReplicatedCacheManager(
+            ReplicaObjects objects, ToLongFunction<String> sizes, Function<String, Duration> lifetimes) {
+        this.objects = objects;
+        this.sizes = sizes;
+        this.lifetimes = lifetimes;
+    }
+
+    @Override
+    public Cache getCache(String name) {
+        return new DirectCache(entries(name));
+    }
+
+    @Override
+    public Collection<String> getCacheNames() {
+        return Collections.unmodifiableSet(caches.keySet());
+    }
+
+    /** Lets the annotations tell the caches when a call began and what it is for, unless the application resolves caches in its own way. */
+    public void resolveFor(CacheAspectSupport aspect) {
+        CacheResolver present = aspect.getCacheResolver();
+        if (present == null
+                || (present.getClass() == SimpleCacheResolver.class
+                        && ((SimpleCacheResolver) present).getCacheManager() == this)) {
+            aspect.setCacheResolver(this::resolve);
+        }
+    }
+
+    private Collection<Cache> resolve(CacheOperationInvocationContext<?> call) {
+        boolean isLoad = call.getOperation() instanceof CacheableOperation;
+        Set<String> names = call.getOperation().getCacheNames();
+        List<Cache> resolved = new ArrayList<>(names.size());
+        for (String name : names) {
+            resolved.add(new CallCache(entries(name), isLoad));
+        }
+        return resolved;
+    }
+
+    private Entries entries(String name) {
+        Entries known = caches.get(name);
+        return known != null
+                ? known
+                : caches.computeIfAbsent(
+                        name,
+                        absent -> new Entries(
+                                name,
+                                new Invalidations(objects, name),
+                                sizes.applyAsLong(name),
+                                lifetimes.apply(name)));
+    }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * A rolling update of two pods without disks, with maxSurge 2 and maxUnavailable 0: an old pod is stopped as soon as a new one is ready.
+ * The old pods are frozen while the new ones start, so these find only each other.
+ */
+@Tag("slow")
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class RolloutTest {
+
+    private final List<Pod> pods = new ArrayList<>();
+
+    /** The application. It answers each line of its input with a line. */
+    static final class Shop {
+
+        private Shop() {}
+
+        public static void main(String[] properties) throws IOException {
+            ConfigurableApplicationContext application = Application.start(StarterTest.Nothing.class, properties);
+            application.registerShutdownHook();
+            ReplicatedSet<String> orders = application.getBean(Replica.class).set("orders");
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                if (line.startsWith("order")) {
+                    orders.add(line);
+                }
+                ReadinessState state =
+                        application.getBean(ApplicationAvailability.class).getReadinessState();
+                System.out.println((state == ReadinessState.ACCEPTING_TRAFFIC ? "ready " : "waiting ") + orders.size());
+            }
+        }
+    }
+
+    private record Pod(Process process, String address, BufferedReader answers) {
+
+        String ask(String line) {
+            try {
+                process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+                process.getOutputStream().flush();
+                return Objects.requireNonNull(answers.readLine(), "the pod has ended");
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+
+        boolean isReady() {
+            return ask("probe").startsWith("ready");
+        }
+
+        void signal(String name) throws Exception {
+            assertEquals(
+                    0,
+                    new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                            .start()
+                            .waitFor());
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        pods.forEach(pod -> pod.process.destroyForcibly());
+    }
+
+    @Test
+    void rollout_stopsNoOldPodBeforeANewOneHasTheData() throws Exception {
+        List<Pod> old = startTwo();
+        Application.await(() -> old.stream().allMatch(Pod::isReady)); // a new cluster needs no manual step
+        old.get(0).ask("order 1");
+        old.get(1).ask("order 2");
+        Application.await(() -> old.stream().allMatch(pod -> pod.ask("probe").equals("ready 2")));
+        for (Pod pod : old) {
+            pod.signal("STOP");
+        }
+
+        List<Pod> fresh = startTwo();
+        fresh.forEach(pod -> assertEquals("waiting 0", pod.ask("probe")));
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3); // longer than a new cluster waits
+        Application.await(() -> {
+            fresh.forEach(pod -> assertEquals("waiting 0", pod.ask("probe")));
+            return System.nanoTime() - end > 0;
+        });
+
+        for (Pod pod : old) {
+            pod.signal("CONT");
+        }
+        for (int index = 0; index < 2; index++) {
+            Application.await(fresh.get(index)::isReady);
+            assertEquals("ready 2", fresh.get(index).ask("probe"));
+            old.get(index).signal("TERM");
+            old.get(index).process.waitFor();
+        }
+        fresh.get(0).ask("order 3");
+        Application.await(() -> fresh.get(1).ask("probe").equals("ready 3"));
+    }
+
+    /* The seeds are all pods, ready or not, as with a headless service. */
+    private List<Pod> startTwo() throws IOException {
+        List<String> addresses;
+        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            addresses = List.of("127.0.0.1:" + first.getLocalPort(), "127.0.0.1:" + second.getLocalPort());
+        }
+        List<String> seeds = new ArrayList<>(addresses);
+        pods.forEach(pod -> seeds.add(pod.address));
+        for (String address : addresses) {
+            Process process = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Shop.class.getName(),
+                            "crdt4j.node.cluster=rollout-"
+                                    + ProcessHandle.current().pid(),
+                            "crdt4j.node.listen=" + address,
+                            "crdt4j.node.catch-up-timeout=100ms",
+                            "crdt4j.node.seeds=" + String.join(",", seeds))
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            pods.add(new Pod(process, address, process.inputReader(StandardCharsets.UTF_8)));
+        }
+        return List.copyOf(pods.subList(pods.size() - 2, pods.size()));
+    }
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spring.cache.ReplicatedCacheManager;
+import org.crdt4j.spring.snippets.Carts;
+import org.crdt4j.spring.snippets.Order;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** An application with a database and spaces. */
+final class SpacesTest {
+
+    @TempDir
+    static Path directory;
+
+    private static ConfigurableApplicationContext application;
+
+    /** Refuses connections once it is closed, as a pool does. */
+    static final class Pool extends TransactionAwareDataSourceProxy implements AutoCloseable {
+        private volatile boolean isClosed;
+
+        Pool(String file) {
+            super(new DriverManagerDataSource("jdbc:sqlite:" + directory.resolve(file)));
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            if (isClosed) {
+                throw new SQLException("the pool is closed");
+            }
+            return super.getConnection();
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+    }
+
+    static class Shop {
+
+        @Bean
+        DisposableBean goodbye(Spaces spaces) {
+            return () -> spaces.space("log").set("log").add("goodbye");
+        }
+
+        @Bean
+        Pool pool(@Value("${file}") String file) {
+            return new Pool(file);
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        application = Application.start(
+                Shop.class,
+                "file=shop.db",
+                "crdt4j.spaces.enabled=true",
+                "crdt4j.cache.enabled=true",
+                "crdt4j.name=shop-1",
+                "crdt4j.spaces.keep-history=true",
+                "crdt4j.spaces.memory=8MB",
+                "crdt4j.values.100=" + Order.class.getName());
+    }
+
+    @AfterAll
+    static void lastChangesOfBeans_areStoredBeforeThePoolCloses() {
+        application.close();
+        try (Spaces again = reader()) {
+            assertEquals(Set.of("goodbye"), again.space("log").set("log").snapshot());
+        }
+    }
+
+    private static Spaces reader() {
+        return Spaces.builder("reader")
+                .store(JdbcStore.of(new Pool("shop.db")))
+                .codec(Codec.builder().register(Order.class, 100).build())
+                .keepHistory()
+                .open();
+    }
+
+    @Test
+    void onlySpaces_startNoReplicaAndNoNode() {
+        assertEquals(Map.of(), application.getBeansOfType(Replica.class));
+        assertEquals(Map.of(), application.getBeansOfType(GossipNode.class));
+    }
+
+    @Test
+    void values_areStoredWithTheirHistoryAndCounted() throws Exception {
+        Spaces spaces = application.getBean(Spaces.class);
+        Order order = new Order("o-17", "milk", 2);
+        new Carts(spaces).add(() -> "ann", order).get(1, TimeUnit.MINUTES);
+        try (Spaces other = reader()) {
+            assertEquals(Set.of(order), other.space("user/ann").set("cart").snapshot());
+        }
+        assertEquals(
+                "shop-1", spaces.space("user/ann").history().revisions(1).get(0).author());
+        MeterRegistry registry = new SimpleMeterRegistry();
+        new SpacesMeters(spaces).bindTo(registry);
+        assertTrue(registry.get("crdt4j.spaces.loads").functionCounter().count() >= 1);
+        assertEquals(1, registry.get("crdt4j.spaces.storing").gauge().value());
+    }
+
+    @Test
+    void loadInATransaction_doesNotCommitIt() {
+        Pool pool = application.getBean(Pool.class);
+        JdbcTemplate sql = new JdbcTemplate(pool);
+        sql.execute("create table payments (amount int)");
+        new TransactionTemplate(new DataSourceTransactionManager(pool)).executeWithoutResult(transaction -> {
+            sql.update("insert into payments values (7)");
+            assertEquals(
+                    0,
+                    application
+                            .getBean(Spaces.class)
+                            .space("user/bob")
+                            .set("cart")
+                            .size());
+            transaction.setRollbackOnly();
+        });
+        assertEquals(0, sql.queryForObject("select count(*) from payments", Integer.class));
+    }
+
+    @Test
+    void cache_hearsOfEvictionsThroughTheDatabase() {
+        Cache cache = application.getBean(CacheManager.class).getCache("prices");
+        cache.get("milk", () -> 1);
+        try (Spaces other = reader()) {
+            new ReplicatedCacheManager(other.space("crdt4j/cache"), name -> 10, name -> Duration.ofHours(1))
+                    .getCache("prices")
+                    .evict("milk");
+        }
+        application.getBean(Spaces.class).space("crdt4j/cache").refresh();
+        Application.await(() -> cache.get("milk") == null);
+    }
+
+    @Test
+    void missingTables_endTheStartIfTheyMayNotBeCreated() {
+        RuntimeException refusal = assertThrows(
+                RuntimeException.class,
+                () -> Application.start(
+                        Shop.class,
+                        "file=empty.db",
+                        "crdt4j.spaces.enabled=true",
+                        "crdt4j.spaces.create-schema=false"));
+        assertTrue(refusal.getMessage().contains("createSchema"), refusal::getMessage);
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spring.snippets;
+
+import java.security.Principal;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+// snippet: spring-spaces
+@RestController
+public class Carts {
+
+    private final Spaces spaces;
+
+    public Carts(Spaces spaces) {
+        this.spaces = spaces;
+    }
+
+    @PostMapping("/cart")
+    public CompletableFuture<Void> add(Principal user, @RequestBody Order order) {
+        Space space = spaces.space("user/" + user.getName());
+        return space.confirm(() -> space.set("cart").add(order)); // answers when it is stored
+    }
+}
+// end
