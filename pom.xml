@@ -568,6 +568,7 @@
         <module>checks/format</module>
         <module>examples</module>
         <module>checks/released</module>
+        <module>checks/spring-boot-3</module>
         <module>benchmarks</module>
       </modules>
     </profile>
@@ -682,6 +683,7 @@
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
+                <excludeArtifact>crdt4j-spring-boot-3</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
                 <excludeArtifact>crdt4j-kotlin</excludeArtifact>
               </excludeArtifacts>
