@@ -16,6 +16,8 @@
     <!-- Never published, since its jar contains the peers. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
+    <caffeine.version>3.3.1</caffeine.version>
+    <spring.version>7.1.0</spring.version>
     <gson.version>2.13.1</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jol.version>0.17</jol.version>
@@ -43,6 +45,28 @@
     <dependency>
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-yjs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt4j-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <!-- Only its cache is measured. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <version>${caffeine.version}</version>
     </dependency>
     <dependency>
       <groupId>org.java-websocket</groupId>
