@@ -15,6 +15,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.DuplicateReplicaException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Replay;
 import org.jspecify.annotations.Nullable;
@@ -239,6 +240,11 @@ final class Inbox {
 
     synchronized boolean hasOpenBundles() {
         return !bundles.isEmpty();
+    }
+
+    /** Returns whether the replica has an event without all earlier ones of its writer. */
+    boolean hasSkippedEvents() {
+        return !replica.readToken().equals(ReadToken.parse(replica.version().toText()));
     }
 
     synchronized int late() {

@@ -274,6 +274,8 @@ final class LogReader {
      */
     boolean readChanges(Inbox inbox, Marker marker, long until, LongSupplier highWatermark) {
         Gaps gaps = new Gaps(marker);
+        /* states may have parts of events that were made while they were written, and that a lagging mirror lacks */
+        boolean mustNotSkip = marker.isCopy() && !inbox.hasSkippedEvents();
         boolean isTruncated = false;
         read(changes, inbox.position(), inbox.leaderEpoch());
         boolean isChecked = inbox.position() < until; // by the first poll
@@ -304,7 +306,7 @@ final class LogReader {
             }
         }
         inbox.retry();
-        if (gaps.exist() || (marker.isCopy() && inbox.late() > 0)) {
+        if (gaps.exist() || (marker.isCopy() && inbox.late() > 0) || (mustNotSkip && inbox.hasSkippedEvents())) {
             throw incomplete(changes, "lacks changes that no states cover");
         }
         return isTruncated;

@@ -21,8 +21,10 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -75,6 +77,12 @@ final class Topics {
                     missing.add(name);
                 }
             }
+            if (missing.equals(List.of(layout.changes())) && hasStates() && !exists(layout.changes())) {
+                throw new KafkaObjectsException(
+                        Reason.DATA_MISSING,
+                        layout.states() + " has records, but " + layout.changes()
+                                + " does not exist. If the topics are a copy, copy both");
+            }
             if (!missing.isEmpty()) {
                 create(missing);
             }
@@ -115,6 +123,13 @@ final class Topics {
             }
             throw failure;
         }
+    }
+
+    private boolean hasStates() throws ExecutionException, InterruptedException, TimeoutException {
+        TopicPartition first = new TopicPartition(layout.states(), 0);
+        return get(admin.listOffsets(Map.of(first, OffsetSpec.latest())).partitionResult(first))
+                        .offset()
+                > 0;
     }
 
     private long idsOf(Map<String, TopicDescription> topics) {

@@ -132,6 +132,10 @@ final class CopiedTopicsTest {
         assertTrue(mirrored.size() > states.size(), "a mirror keeps the states that were replaced");
         assertWhole(restore(changes, mirrored));
 
+        try (KafkaObjects lagging = open(restore(changes.subList(0, 1), states), "a")) {
+            assertEquals((ROUNDS - 1) * EACH, sum(lagging));
+        }
+
         String restored = restore(changes, states);
         try (KafkaObjects a = open(restored, "a")) {
             add(a, ROUNDS);
@@ -170,9 +174,24 @@ final class CopiedTopicsTest {
                         states),
                 "lacks changes");
 
+        List<ConsumerRecord<byte[], byte[]>> withGap = new ArrayList<>(changes);
+        withGap.remove(changes.size() - 2); // of an object that no later change touches
+        assertRefused(restore(withGap, states), "lacks changes");
+
         /* the beginning of an aborted bundle, which a mirror takes unless it reads only what is committed */
         ConsumerRecord<byte[], byte[]> last = changes.get(changes.size() - 1);
         last.headers().add("b", new byte[] {0, 0, 0, 0, 0, 0, 0, 7, 5});
-        assertRefused(restore(changes, states), "read_committed");
+        assertRefused(restore(changes, states), "a part of a transaction");
+
+        try (Admin admin = Admin.create(SharedBroker.properties())) {
+            admin.deleteTopics(List.of(original + ".changes")).all().get();
+            Await.until(() -> !admin.listTopics()
+                    .names()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join()
+                    .contains(original + ".changes"));
+        }
+        assertRefused(original, "does not exist");
     }
 }

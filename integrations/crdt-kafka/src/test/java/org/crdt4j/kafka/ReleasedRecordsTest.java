@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Field;
@@ -32,14 +33,15 @@ final class ReleasedRecordsTest {
             try (AnyInstance today = opened(new InstanceProgram(), "today")) {
                 Await.equal(old.values(), today::values);
 
+                Engine engine = ((KafkaObjects) today.objects()).engine();
+                Marker ofRelease = engine.clients.reading(reader ->
+                        new LogReader(reader, engine.layout, 0).newestMarker().marker());
+                assertFalse(ofRelease.isCopy());
+
                 today.change(3, CHANGES);
                 Await.equal(today.values(), old::values);
 
-                deleteChangesBefore(((KafkaObjects) today.objects())
-                        .engine()
-                        .stateWriter
-                        .write(0)
-                        .next());
+                deleteChangesBefore(engine.stateWriter.write(0).next());
                 try (AnyInstance late = opened(release.start(AnyInstance.class, InstanceProgram.class), "late")) {
                     Await.equal(today.values(), late::values);
                 }
