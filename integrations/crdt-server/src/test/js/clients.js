@@ -2,7 +2,9 @@
 // The real providers for RealClients.java: each line of standard input is an expression, and gets a line with its result.
 import { createInterface } from 'node:readline'
 import { HocuspocusProvider, HocuspocusProviderWebsocket } from '@hocuspocus/provider'
+import 'fake-indexeddb/auto'
 import WebSocket from 'ws'
+import { IndexeddbPersistence } from 'y-indexeddb'
 import { WebsocketProvider as Provider31 } from 'y-websocket'
 import { WebsocketProvider as Provider30 } from 'y-websocket-3.0'
 import * as Y from 'yjs'
@@ -31,6 +33,7 @@ const page = (doc, provider, events) => ({
 
 Object.assign(globalThis, {
   until,
+  localCopy: (name, doc) => new IndexeddbPersistence(name, doc),
   websocket (version, url, name, params = {}) {
     const doc = new Y.Doc()
     const events = []

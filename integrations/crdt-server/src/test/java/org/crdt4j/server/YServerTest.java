@@ -3,6 +3,7 @@ package org.crdt4j.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.crdt4j.yjs.endpoint.YLimits;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** The server on SQLite, with the real providers of y-websocket and Hocuspocus. */
 @Tag("slow")
@@ -146,6 +149,39 @@ final class YServerTest {
         js.run("tokens = ['first'], ann = hocuspocus(socket(url), 'notes', { token: () => tokens.pop() ?? 'of-ann' })");
         js.run("ann.type('Hello'), await ann.saved()");
         assertEquals("Hello", stored("notes"));
+    }
+
+    @Test
+    void editsInIndexedDb_arriveAfterAReload() throws Exception {
+        js.run("ann = websocket('3.1', url, 'notes', { token: 'of-ann' }), copy = localCopy('notes', ann.doc)");
+        js.run("await copy.whenSynced, await ann.saved(), ann.provider.disconnect()");
+        js.run("[1, 2, 3, 4].forEach(() => ann.type('x'.repeat(300_000))), await copy.destroy()");
+        js.run("ann = websocket('3.1', url, 'notes', { token: 'of-ann' }), await ann.saved()");
+        js.run("await localCopy('notes', ann.doc).whenSynced, ann.type('!')");
+        js.run("bob = hocuspocus(socket(url), 'notes', { token: 'of-bob' })");
+        js.until("bob.text().length === 1_200_001");
+        assertEquals("", js.run("ann.events"));
+    }
+
+    @Test
+    void twoServersOnPostgres_shareEditsAndCursors() throws Exception {
+        assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
+        PGSimpleDataSource database = new PGSimpleDataSource();
+        database.setURL(PostgresCluster.shared().newSchema());
+        try (Spaces one = Spaces.builder("one")
+                        .store(JdbcStore.of(database).createSchema())
+                        .open();
+                Spaces two = Spaces.builder("two").store(JdbcStore.of(database)).open();
+                YServer dublin = YServer.builder(one).start();
+                YServer madrid = YServer.builder(two).start()) {
+            js.run("ann = websocket('3.1', 'ws://127.0.0.1:" + dublin.port() + "', 'notes')");
+            js.run("bob = hocuspocus(socket('ws://127.0.0.1:" + madrid.port() + "'), 'notes')");
+            js.run("ann.name('Ann'), bob.name('Bob'), ann.type('a'), bob.type('b')");
+            js.until("ann.text().length === 2 && bob.text() === ann.text()");
+            js.until("ann.users() === 'Ann,Bob' && bob.users() === 'Ann,Bob'");
+            dublin.editors().broadcast("notes", "reload");
+            js.until("bob.events.includes('reload')");
+        }
     }
 
     @Test

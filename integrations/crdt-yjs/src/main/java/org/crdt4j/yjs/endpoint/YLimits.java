@@ -82,6 +82,11 @@ public final class YLimits {
         return messageBytes != 0 ? messageBytes : Math.max(1 << 20, documentBytes + documentBytes / 8);
     }
 
+    /* The size of a state vector, or of the deletes in an answer. Readers send them too, and decoding takes many times their size. */
+    int metadataBytes() {
+        return Math.max(1 << 20, documentBytes / 8);
+    }
+
     @Override
     public String toString() {
         return "YLimits[documentBytes=" + documentBytes + ", awarenessBytes=" + awarenessBytes + ", documentsPerSocket="

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.DeletedDocumentException;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
@@ -206,6 +207,9 @@ public final class YSession implements AutoCloseable {
 
     /* Only the first request is answered at once, so that a browser that does not read cannot fill a queue with answers. */
     private void request(byte[] stateVector) {
+        if (stateVector.length > room.rooms.limits.metadataBytes()) {
+            throw new LimitExceededException("a state vector of " + stateVector.length + " bytes");
+        }
         if (!isAdmitted && !admit(Messages.clocksOf(stateVector).keySet())) {
             refuse(DELETED, "the document was deleted");
             return;
@@ -233,7 +237,7 @@ public final class YSession implements AutoCloseable {
         if (room.place.closeCode() != 0) {
             end(room.place.closeCode());
         } else if (sender.access != YAccess.WRITE) {
-            if (isAnswer && protocol == Protocol.HOCUSPOCUS && !room.document.read(present -> present.isNews(update))) {
+            if (isAnswer && protocol == Protocol.HOCUSPOCUS && hasNothingNew(update)) {
                 acknowledge(true);
             } else {
                 deny(isAnswer, "this document is read-only");
@@ -245,6 +249,11 @@ public final class YSession implements AutoCloseable {
         } else {
             deny(isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
         }
+    }
+
+    private boolean hasNothingNew(byte[] answer) {
+        return answer.length <= room.rooms.limits.metadataBytes()
+                && !room.document.read(present -> present.isNews(answer));
     }
 
     /* After a refusal, later insertions could only wait for the missing one. They come again with the next answer. */

@@ -129,6 +129,13 @@ final class BadClientsTest {
     }
 
     @Test
+    void readerWithAHugeStateVector_isRefused() {
+        Browser reader = Browser.open(new YEndpoint<>(replica, (document, user) -> YAccess.READ), "page", "eve");
+        reader.session().receive(Messages.sync(Messages.STATE_VECTOR, new byte[3 << 20]));
+        assertEquals(YSession.TOO_LARGE, reader.closeCode);
+    }
+
+    @Test
     void deeplyNestedValues_areRefused() {
         ByteOutput update = new ByteOutput().number(1).number(1).number(5).number(0);
         update.octet(8).number(1).string("list").number(1);

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.history.Revision;
 import org.crdt4j.spaces.store.MemoryStore;
@@ -30,16 +34,23 @@ final class DocumentsInSpacesTest {
     private final AtomicLong now = new AtomicLong();
     private final Processes processes = new Processes(new MemoryStore());
     private final Running first = processes.start(SpacesBuilder::keepHistory);
+    private final List<YEditors> started = new ArrayList<>();
     private final YEditors dublin = editors(first);
 
     private YEditors editors(Running process) {
-        YEditors.Builder builder = YEditors.builder(process.spaces()).access(request -> YGrant.write(request.token()));
+        return start(YEditors.builder(process.spaces()).access(request -> YGrant.write(request.token())));
+    }
+
+    private YEditors start(YEditors.Builder builder) {
         builder.nanoTime = now::get;
-        return builder.build();
+        YEditors editors = builder.build();
+        started.add(editors);
+        return editors;
     }
 
     @AfterEach
     void close() {
+        started.forEach(YEditors::close);
         processes.close();
     }
 
@@ -95,6 +106,7 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    @Tag("slow")
     void document_isUnloadedAfterItsLastEditor() {
         Page ann = open(dublin, "ann");
         ann.type("Hello");
@@ -217,8 +229,7 @@ final class DocumentsInSpacesTest {
         YEditors.Builder builder = YEditors.builder(first.spaces())
                 .access(request -> (request.token().equals("new") ? YGrant.read("ann") : YGrant.write("ann"))
                         .validFor(Duration.ofMinutes(5)));
-        builder.nanoTime = now::get;
-        YEditors editors = builder.build();
+        YEditors editors = start(builder);
         Page ann = open(editors, "old");
         Page asleep = open(editors, "old");
         ann.token = "new";
@@ -234,8 +245,7 @@ final class DocumentsInSpacesTest {
         YEditors.Builder builder = YEditors.builder(first.spaces())
                 .access(request -> YGrant.write(request.token()))
                 .limits(YLimits.defaults().withDocumentBytes(10_000));
-        builder.nanoTime = now::get;
-        YEditors editors = builder.build();
+        YEditors editors = start(builder);
         Page ann = open(editors, "ann");
         ann.type("x".repeat(9_000));
         ann.saved().type("y".repeat(5_000));
@@ -245,6 +255,38 @@ final class DocumentsInSpacesTest {
         now.addAndGet(Duration.ofSeconds(10).toNanos());
         ann.saved();
         assertEquals("y".repeat(5_000) + "!", text(editors));
+    }
+
+    @Test
+    @Tag("slow")
+    void editorsWhoComeAndGoAtOnce_loseNothing_andLeaveNothingLoaded() {
+        Running second = processes.start(SpacesBuilder::keepHistory);
+        List<YEditors> servers = List.of(dublin, editors(second));
+        int rounds = Scale.of(300);
+        List<CompletableFuture<Void>> users = IntStream.range(0, 4)
+                .mapToObj(seed -> CompletableFuture.runAsync(
+                        () -> comeAndGo(servers, seed, rounds), task -> new Thread(task).start()))
+                .toList();
+        users.forEach(Processes::done);
+        until(() -> first.spaces().stats().loaded() + second.spaces().stats().loaded() == 0);
+        assertEquals(4 * rounds, open(dublin, "reader").text().length());
+    }
+
+    private static void comeAndGo(List<YEditors> servers, int seed, int rounds) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Page page = open(servers.get(0), "user " + seed);
+        for (int round = 1; round <= rounds; round++) {
+            page.type("x");
+            page.say(seed, round, "{}");
+            if (random.nextBoolean()) {
+                page.connect(servers.get(random.nextInt(2)));
+            }
+            if (random.nextInt(4) == 0) {
+                page.saved();
+            }
+            assertEquals(0, page.closeCode, "seed " + seed);
+        }
+        page.saved().leave();
     }
 
     @Test
