@@ -169,7 +169,7 @@ final class Session implements SocketSession {
 
     void send(Frame frame) {
         byte[] bytes = Frames.encode(frame);
-        allowance.spendAtMost(bytes.length);
+        allowance.spend(bytes.length);
         connection.send(bytes);
     }
 

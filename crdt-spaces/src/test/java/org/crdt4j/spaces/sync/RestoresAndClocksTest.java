@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.sync;
+
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
+import static org.crdt4j.faults.Processes.stored;
+import static org.crdt4j.spaces.sync.ClientsTest.add;
+import static org.crdt4j.spaces.sync.ClientsTest.items;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.faults.Cable;
+import org.crdt4j.faults.Devices;
+import org.crdt4j.faults.Devices.Device;
+import org.crdt4j.faults.Devices.Server;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Clients when a store goes back, a clock is wrong, or much time passes. */
+final class RestoresAndClocksTest {
+
+    private final Devices devices = new Devices();
+    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    private final MemoryStore database = new MemoryStore(now::get, new SplittableRandom(1));
+    private final Server server = devices.server(database);
+    private final Device ann = devices.device("ann", server);
+    private final Device bob = devices.device("bob", server);
+
+    @AfterEach
+    void close() {
+        devices.close();
+    }
+
+    private static void edit(Space space, String word) {
+        add(space, word);
+        space.counter("n").increment();
+        space.text("text").append(word);
+    }
+
+    private static List<Object> content(Space space) {
+        return List.of(items(space), space.counter("n").value(), space.text("text").toString());
+    }
+
+    private static void move(Device device, Server to) {
+        device.goOffline("list");
+        device.cable().leadTo(to.endpoint());
+        device.goOnline();
+    }
+
+    @Test
+    void aRestoredFileOfAClientLosesNoLaterChange() {
+        edit(ann.space("list"), "a");
+        ann.synced("list");
+        Store copy = Devices.backup(ann.store());
+        edit(ann.space("list"), "b");
+        ann.synced("list");
+
+        Cable cable = new Cable(server.endpoint());
+        cable.cut();
+        Device restored = devices.device(() -> "ann", cable, copy);
+        edit(restored.space("list"), "c");
+        restored.goOnline();
+        assertEquals(Set.of("a", "b", "c"), items(restored.synced("list")));
+        assertEquals(3, server.space("list").counter("n").value());
+        assertEquals(content(restored.space("list")), content(ann.synced("list")));
+    }
+
+    @Test
+    void aWriterBringsBackWhatARestoredDatabaseHasLostWhoeverMadeIt() {
+        edit(ann.space("list"), "a");
+        ann.synced("list");
+        Store copy = Devices.backup(database);
+        edit(bob.synced("list"), "b");
+        bob.synced("list");
+        stored(server.space("list"), () -> edit(server.space("list"), "s"));
+        ann.synced("list").set("items").remove("a");
+        ann.synced("list");
+        bob.goOffline("list");
+        edit(bob.space("list"), "c");
+
+        Server restored = devices.server(copy);
+        move(ann, restored);
+        ann.synced("list");
+        assertEquals(List.of(Set.of("b", "s"), 3L, "abs"), content(restored.space("list")));
+        move(bob, restored);
+        bob.synced("list");
+        assertEquals(4, ann.synced("list").counter("n").value());
+        assertEquals(content(bob.space("list")), content(ann.space("list")));
+        assertEquals(List.of(), ann.losses());
+    }
+
+    @Test
+    void aWriterThatGotTheLostChangesAsAStateBringsThemBackToo() {
+        Store copy = Devices.backup(database);
+        edit(ann.space("list"), "a");
+        ann.synced("list");
+        stored(server.space("list"), () -> edit(server.space("list"), "s"));
+        edit(ann.synced("list"), "b");
+        ann.synced("list");
+        bob.synced("list");
+
+        Server restored = devices.server(copy);
+        move(bob, restored);
+        bob.synced("list");
+        assertEquals(List.of(Set.of("a", "s", "b"), 3L, "asb"), content(restored.space("list")));
+    }
+
+    @Test
+    void aReaderFollowsARestoredDatabaseAndKeepsACopy() {
+        devices.access.put("bob list", Access.READ);
+        add(ann.space("list"), "a");
+        ann.synced("list");
+        Store copy = Devices.backup(database);
+        add(ann.space("list"), "b");
+        ann.synced("list");
+        bob.synced("list");
+
+        Server restored = devices.server(copy);
+        move(bob, restored);
+        until(() -> !bob.losses().isEmpty());
+        assertEquals(Set.of("a", "b"), bob.losses().get(0).copy().set("items").elements());
+        assertEquals(Set.of("a"), items(bob.synced("list")));
+        move(ann, restored);
+        until(() -> items(bob.space("list")).size() == 2);
+    }
+
+    @Test
+    void aClockThatIsAheadNeitherLosesAWriteNorLetsItWin() {
+        ann.goOffline("list");
+        ann.cable().skew = Duration.ofDays(400);
+        bob.goOffline("list");
+        ann.space("list").<String>register("title").assign("ann's");
+        ann.goOnline();
+        ann.synced("list");
+        assertEquals(Optional.of("ann's"), server.space("list").register("title").value());
+
+        long sent = System.currentTimeMillis();
+        until(() -> System.currentTimeMillis() > sent + 1);
+        bob.space("list").<String>register("title").assign("bob's"); // later, and without having seen the other
+        bob.goOnline();
+        bob.synced("list");
+        assertEquals(Optional.of("bob's"), ann.synced("list").register("title").value());
+    }
+
+    @Test
+    void aClockThatJumpsWhileConnectedIsCorrected() {
+        Space list = ann.synced("list");
+        ann.cable().skew = Duration.ofDays(400);
+        done(list.sync().confirm(() -> list.<String>register("title").assign("first")));
+        done(list.sync().confirm(() -> list.<String>register("title").assign("second")));
+        assertEquals(Optional.of("second"), server.space("list").register("title").value());
+    }
+
+    @Test
+    void aClockThatIsBehindIsCorrectedAlsoAfterARestartOffline() {
+        Cable cable = new Cable(server.endpoint());
+        cable.skew = Duration.ofDays(-400);
+        Device first = devices.device(() -> "cy", cable, new MemoryStore());
+        first.synced("list");
+        first.spaces().close();
+        cable.cut();
+        ann.goOffline("list");
+        ann.cable().skew = Duration.ofHours(-1);
+        ann.space("list").<String>register("title").assign("an hour ago");
+        ann.goOnline();
+        ann.synced("list");
+
+        Device second = devices.device(() -> "cy", cable, first.store());
+        second.space("list").<String>register("title").assign("now");
+        second.goOnline();
+        assertEquals(Optional.of("now"), second.synced("list").register("title").value());
+    }
+
+    @Test
+    void aClientComesBackAfterMonthsOfCompaction() {
+        Space served = server.space("list");
+        stored(served, () -> {
+            served.text("text").append("hello world");
+            served.<String>set("gone").add("x");
+            served.<String>set("mine").add("y");
+        });
+        Space list = ann.synced("list");
+        ann.goOffline("list");
+        list.text("text").insert(8, "!");
+        list.set("mine").delete();
+        list.<String, String>map("map").put("key", "old");
+        long written = System.currentTimeMillis();
+        until(() -> System.currentTimeMillis() > written + 1);
+        stored(served, () -> {
+            served.text("text").delete(5, 6);
+            served.set("gone").delete();
+            served.<String, String>map("map").put("key", "new");
+            served.map("map").remove("key");
+        });
+        for (int month = 0; month < 4; month++) {
+            now.updateAndGet(time -> time.plus(Duration.ofDays(30)));
+            forceSnapshot(server.process().spaces());
+        }
+        forceSnapshot(ann.spaces());
+        ann.spaces().close();
+
+        Server fresh = devices.server(database);
+        Space back = devices.device(() -> "ann", new Cable(fresh.endpoint()), ann.store()).synced("list");
+        for (Space each : List.of(back, fresh.space("list"), bob.synced("list"))) {
+            assertEquals("hello!", each.text("text").toString());
+            assertEquals(List.of("padding", "text"), each.names("", "", 10));
+        }
+    }
+
+    private static void forceSnapshot(Spaces spaces) {
+        Space space = spaces.space("list");
+        SplittableRandom random = new SplittableRandom(spaces.stats().commits());
+        long before = spaces.stats().snapshots();
+        until(() -> {
+            stored(space, () -> space.<String>register("padding").assign(random.longs(300).boxed().toList().toString()));
+            return spaces.stats().snapshots() > before;
+        });
+    }
+}
