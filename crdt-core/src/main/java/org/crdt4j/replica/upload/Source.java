@@ -147,14 +147,18 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
             return part.isEmpty() ? object.type().bottom() : new Causal<>(part.addition(), CausalContext.of(part));
         }
 
-        /* what has changed without a new dot, such as removed text, and the dots that are gone */
+        /* What has changed without a new dot, such as removed text, and the dots that are gone. That includes the dots of the windows: after a
+         * restore, others may have them as they were before, and may bring them to the server first. */
         @Override
         List<Causal<S>> rest() {
+            VersionVector clock = object.clock().vector();
             Unseen<S> unseen = object.unseenBy(seen).get();
-            CausalContext removed = CausalContext.of(object.clock().vector().meet(seen))
+            CausalContext windows = CausalContext.of(clock).minus(CausalContext.of(seen));
+            S changed = unseen.content().since(clock).within(windows);
+            CausalContext removed = CausalContext.of(clock)
                     .minus(unseen.leftOut())
                     .minus(CausalContext.of(unseen.content()));
-            return List.of(adding(unseen.content().within(seen)), removing(removed));
+            return List.of(adding(unseen.content().within(seen)), adding(changed), removing(removed));
         }
 
         private Causal<S> removing(CausalContext dots) {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class StatePushes {
 
     /* The events of each origin are cut into windows. The push of a window has the content with dots in it. The rest belongs to no event that is
-     * still known: removals, and objects without dots. If everything fits into one message, the rest goes with the last event of its object.
+     * still known: removals, and objects without dots. If everything is of one origin and fits into one message, the rest goes with the last
+     * event of its object. With several origins it must not: after a restore, a third replica may have that event and lack the removal.
      *
      * Otherwise the rest follows the windows, in new events of this replica. They change nothing here. But they give each part a number, and
      * keep the history true: if the upload breaks off and goes on with the pushes as they were made, no removal is skipped. */
@@ -60,7 +61,7 @@ final class StatePushes {
 
     /** Returns the pushes, in the order in which they can be applied. */
     List<Message.AnyPush> all() {
-        if (addWindows(true) && pushes.stream().mapToLong(PushJoin::sizeOf).sum() <= maxBytes) {
+        if (hasOneOrigin() && addWindows(true) && pushes.stream().mapToLong(PushJoin::sizeOf).sum() <= maxBytes) {
             return pushes;
         }
         pushes.clear();
@@ -70,6 +71,11 @@ final class StatePushes {
         sources.forEach(source -> planRest(source, events));
         events.forEach(Runnable::run); // none is made unless all can be encoded
         return pushes;
+    }
+
+    private boolean hasOneOrigin() {
+        VersionVector version = state.version();
+        return version.origins().stream().filter(origin -> version.get(origin) > seen.get(origin)).count() == 1;
     }
 
     /* returns false if the rest was to be included and does not fit */

@@ -82,10 +82,10 @@ final class RestoresAndClocksTest {
         Store copy = Devices.backup(database);
         edit(bob.synced("list"), "b");
         bob.synced("list");
+        bob.goOffline("list");
         stored(server.space("list"), () -> edit(server.space("list"), "s"));
         ann.synced("list").set("items").remove("a");
         ann.synced("list");
-        bob.goOffline("list");
         edit(bob.space("list"), "c");
 
         Server restored = devices.server(copy);
@@ -197,7 +197,7 @@ final class RestoresAndClocksTest {
         long written = System.currentTimeMillis();
         until(() -> System.currentTimeMillis() > written + 1);
         stored(served, () -> {
-            served.text("text").delete(5, 6);
+            served.text("text").delete(5, 11);
             served.set("gone").delete();
             served.<String, String>map("map").put("key", "new");
             served.map("map").remove("key");
