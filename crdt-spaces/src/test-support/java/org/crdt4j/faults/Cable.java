@@ -28,12 +28,12 @@ public final class Cable implements ClientNetwork {
 
     public final AtomicLong bytesUp = new AtomicLong();
     public final AtomicLong bytesDown = new AtomicLong();
-    public final AtomicInteger attempts = new AtomicInteger();
+    public final AtomicInteger connections = new AtomicInteger();
 
     /** All frames that were passed on, in either direction. */
     public final Queue<Frame> frames = new ConcurrentLinkedQueue<>();
 
-    /** The delays that the client has asked for, with their tasks. Only those of up to 100 ms run by themselves. */
+    /** The delays that the client has asked for, with their tasks. Only those below 100 ms run by themselves. */
     public final Queue<Timer> timers = new ConcurrentLinkedQueue<>();
 
     public volatile Duration skew = Duration.ZERO;
@@ -52,7 +52,7 @@ public final class Cable implements ClientNetwork {
     }
 
     /** Ends the connection, and refuses new ones. */
-    public void cut() {
+    public synchronized void cut() {
         isCut = true;
         Plug last = plug;
         if (last != null) {
@@ -88,13 +88,13 @@ public final class Cable implements ClientNetwork {
     }
 
     @Override
-    public CompletableFuture<SocketConnection> connect(String token, SocketSession client) {
-        attempts.incrementAndGet();
-        Plug opened = new Plug(client);
-        plug = opened;
+    public synchronized CompletableFuture<SocketConnection> connect(String token, SocketSession client) {
         if (isCut) {
             return CompletableFuture.failedFuture(new IOException("the cable is cut"));
         }
+        connections.incrementAndGet();
+        Plug opened = new Plug(client);
+        plug = opened;
         opened.server = endpoint.open(Handshake.of("/", Map.of(), null), opened.toward(false));
         return CompletableFuture.completedFuture(opened.toward(true));
     }
@@ -118,13 +118,16 @@ public final class Cable implements ClientNetwork {
         volatile SocketSession server;
         boolean isPulled;
 
+        /* once a frame is lost, no later one may arrive */
+        boolean breaks;
+
         Plug(SocketSession client) {
             this.client = client;
         }
 
         void pull() {
             delivery.execute(() -> {
-                if (!isPulled && server != null) {
+                if (!isPulled) {
                     isPulled = true;
                     server.closed();
                     client.closed();
@@ -146,9 +149,6 @@ public final class Cable implements ClientNetwork {
                 (isUp ? server : client).receive(message);
             }
         }
-
-        /* once a frame is lost, no later one may arrive */
-        private boolean breaks;
 
         SocketConnection toward(boolean isUp) {
             return new SocketConnection() {

@@ -72,13 +72,13 @@ public final class Devices implements AutoCloseable {
             await(name, SyncStatus.State.OFFLINE);
         }
 
-        /** Mends the cable, and waits until the client has tried to connect. */
+        /** Mends the cable, and waits until the client has connected. */
         public void goOnline() {
-            int before = cable.attempts.get();
+            int before = cable.connections.get();
             cable.mend();
             Line.until(() -> {
                 spaces.reconnect();
-                return cable.attempts.get() > before;
+                return cable.connections.get() > before;
             });
         }
     }

@@ -199,8 +199,8 @@ public final class Client {
         isClosed = true;
         return CompletableFuture.runAsync(
                 () -> {
-                    connection.close(CLOSED);
                     tracks.byName.values().forEach(track -> track.fail(CLOSED));
+                    connection.close(CLOSED);
                     try {
                         tracks.save();
                     } catch (RuntimeException failure) { // the next start asks the server about more spaces

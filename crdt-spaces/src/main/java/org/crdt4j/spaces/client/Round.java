@@ -83,6 +83,7 @@ final class Round {
             restart(DeviceSpaces.Cause.RESTORED, "the database of the server was restored");
         }
         track.uploadFrom = server;
+        track.uploadEdits = edits;
         track.doneBytes = 0;
         track.totalBytes = track.parts.stream().mapToLong(each -> each.length).sum();
         if (!track.parts.isEmpty() && server.isEmpty()) {
@@ -191,6 +192,10 @@ final class Round {
         track.doneBytes += track.parts.remove().length;
         if (track.parts.isEmpty() && server.equals(track.uploadFrom)) {
             track.refuse("the server has not taken the changes"); // the next upload would be the same
+        } else if (track.parts.isEmpty()) {
+            track.sentEdits = track.uploadEdits;
+            track.doneBytes = 0;
+            track.totalBytes = 0;
         }
     }
 

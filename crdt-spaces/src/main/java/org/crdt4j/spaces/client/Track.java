@@ -41,6 +41,9 @@ final class Track {
 
     long sentEdits;
 
+    /** The count of the changes that are in the present upload. */
+    long uploadEdits;
+
     /** The version in the last answer on this connection; null if the next request has to show the receipt. */
     @Nullable
     VersionVector server;
@@ -74,6 +77,9 @@ final class Track {
     final List<CompletableFuture<Void>> covered = new ArrayList<>(0);
 
     final List<CompletableFuture<Void>> waiting = new ArrayList<>(0);
+
+    /* Futures complete after the status has changed, so that those who wait see it. */
+    private final List<Runnable> outcomes = new ArrayList<>(0);
 
     Track(String space, Executor callbacks, SyncStatus first) {
         this.space = space;
@@ -117,6 +123,8 @@ final class Track {
 
     private void publish(State state, boolean isUnsent, String reason) {
         status.set(new SyncStatus(state, isUnsent, doneBytes, totalBytes, reason));
+        outcomes.forEach(callbacks::execute);
+        outcomes.clear();
     }
 
     /** Gives up the present upload. The next one is made from the server's version. */
@@ -143,17 +151,18 @@ final class Track {
     }
 
     void completeCovered() {
-        covered.forEach(future -> callbacks.execute(() -> future.complete(null)));
+        covered.forEach(future -> outcomes.add(() -> future.complete(null)));
         covered.clear();
     }
 
     void fail(String reason) {
         waiting.addAll(covered);
         covered.clear();
-        waiting.forEach(future -> fail(future, reason));
+        waiting.forEach(future -> outcomes.add(() -> future.completeExceptionally(new SyncException(space, reason))));
         waiting.clear();
     }
 
+    /** Fails a future that it does not keep. Thread-safe. */
     void fail(CompletableFuture<Void> future, String reason) {
         callbacks.execute(() -> future.completeExceptionally(new SyncException(space, reason)));
     }

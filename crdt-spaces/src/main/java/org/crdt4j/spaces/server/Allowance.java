@@ -5,6 +5,7 @@ package org.crdt4j.spaces.server;
 final class Allowance {
 
     static final int FRAME = 512;
+    static final int REQUEST = 2 << 10;
     static final int NAME = 128;
     static final int SIGNAL = 16 << 10;
 

@@ -96,6 +96,7 @@ final class Session implements SocketSession {
         } else if (frame instanceof Frame.Token renewed && tokenDueAt != 0) {
             logIn(renewed.token());
         } else if (frame instanceof Frame.Sync sync) {
+            allowance.spend(Allowance.REQUEST);
             requests.begin(sync);
         } else if (frame instanceof Frame.Watch watch) {
             allowance.spend((long) Allowance.NAME * watch.spaces().size());

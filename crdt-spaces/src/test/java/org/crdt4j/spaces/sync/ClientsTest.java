@@ -68,6 +68,15 @@ final class ClientsTest {
     }
 
     @Test
+    void theStatusHasChangedWhenAFutureCompletes() {
+        Space list = ann.space("list");
+        for (int round = 0; round < 20; round++) {
+            done(list.sync().confirm(list.counter("n")::increment));
+            assertFalse(list.sync().status().hasUnsent());
+        }
+    }
+
+    @Test
     void offlineChangesMergeAtAllServers() {
         Server other = devices.server(database);
         Device cy = devices.device("cy", other);

@@ -89,7 +89,7 @@ final class ConnectionTest {
         until(() -> ann.cable().frames.contains(new Frame.Token("ann/2")));
 
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "tea")));
-        assertEquals(1, ann.cable().attempts.get());
+        assertEquals(1, ann.cable().connections.get());
         assertEquals(Set.of("milk", "tea"), items(server.space("list")));
     }
 

@@ -114,8 +114,10 @@ final class SyncCostsTest {
             midway.set(ann.status("list"));
             return frame instanceof Frame.Sync sync && sync.upload().length > 0 && parts.incrementAndGet() == 10;
         });
-        ann.spaces().reconnect();
-        until(ann.cable()::isCut);
+        until(() -> {
+            ann.spaces().reconnect();
+            return ann.cable().isCut();
+        });
         ann.await("list", State.OFFLINE);
         assertEquals(State.SENDING, midway.get().state());
         assertTrue(0 < midway.get().doneBytes() && midway.get().doneBytes() < midway.get().totalBytes());
@@ -135,6 +137,6 @@ final class SyncCostsTest {
         ann.space("list").<String>register("photo").assign("x".repeat(100_000));
         assertTrue(ann.await("list", State.REFUSED).reason().contains("cannot be divided"));
         done(ann.space("another").sync().synced());
-        assertEquals(1, ann.cable().attempts.get());
+        assertEquals(1, ann.cable().connections.get());
     }
 }
