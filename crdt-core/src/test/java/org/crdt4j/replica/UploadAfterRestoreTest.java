@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 final class UploadAfterRestoreTest {
 
     private static Replica open(int id) {
-        return Replica.builder("r" + id).id(ReplicaId.of(id)).recentEventBytes(0).open();
+        return Replica.builder("r" + id)
+                .id(ReplicaId.of(id))
+                .recentEventBytes(0)
+                .open();
     }
 
     @Test

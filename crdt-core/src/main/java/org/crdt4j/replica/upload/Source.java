@@ -155,9 +155,8 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
             Unseen<S> unseen = object.unseenBy(seen).get();
             CausalContext windows = CausalContext.of(clock).minus(CausalContext.of(seen));
             S changed = unseen.content().since(clock).within(windows);
-            CausalContext removed = CausalContext.of(clock)
-                    .minus(unseen.leftOut())
-                    .minus(CausalContext.of(unseen.content()));
+            CausalContext removed =
+                    CausalContext.of(clock).minus(unseen.leftOut()).minus(CausalContext.of(unseen.content()));
             return List.of(adding(unseen.content().within(seen)), adding(changed), removing(removed));
         }
 

@@ -61,7 +61,9 @@ final class StatePushes {
 
     /** Returns the pushes, in the order in which they can be applied. */
     List<Message.AnyPush> all() {
-        if (hasOneOrigin() && addWindows(true) && pushes.stream().mapToLong(PushJoin::sizeOf).sum() <= maxBytes) {
+        if (hasOneOrigin()
+                && addWindows(true)
+                && pushes.stream().mapToLong(PushJoin::sizeOf).sum() <= maxBytes) {
             return pushes;
         }
         pushes.clear();
@@ -75,7 +77,10 @@ final class StatePushes {
 
     private boolean hasOneOrigin() {
         VersionVector version = state.version();
-        return version.origins().stream().filter(origin -> version.get(origin) > seen.get(origin)).count() == 1;
+        return version.origins().stream()
+                        .filter(origin -> version.get(origin) > seen.get(origin))
+                        .count()
+                == 1;
     }
 
     /* returns false if the rest was to be included and does not fit */

@@ -36,7 +36,8 @@ final class CombinationsTest {
 
     record Item(String name) {}
 
-    private static final Codec WITH_ITEMS = Codec.builder().register(Item.class, 100).build();
+    private static final Codec WITH_ITEMS =
+            Codec.builder().register(Item.class, 100).build();
 
     private final Devices devices = new Devices();
     private final MemoryStore database = new MemoryStore();
@@ -55,7 +56,8 @@ final class CombinationsTest {
         Server server = devices.server(database);
         try (Spaces newer = client(server, new MemoryStore()).codec(WITH_ITEMS).open()) {
             Space list = newer.space("list");
-            String failure = ClientsTest.failureOf(list.sync().confirm(() -> list.<Item>set("typed").add(new Item("a"))));
+            String failure = ClientsTest.failureOf(
+                    list.sync().confirm(() -> list.<Item>set("typed").add(new Item("a"))));
             assertTrue(failure.contains("100"), failure);
             assertEquals(State.REFUSED, newer.space("list").sync().status().state());
         }
@@ -64,41 +66,58 @@ final class CombinationsTest {
     @Test
     void anOlderClientGoesOnBesideAClassThatItLacksAndReadsItAfterAnUpdate() {
         Server server = devices.server(database, builder -> builder.codec(WITH_ITEMS), limits -> limits);
-        stored(server.space("list"), () -> server.space("list").<Item>set("typed").add(new Item("a")));
+        stored(
+                server.space("list"),
+                () -> server.space("list").<Item>set("typed").add(new Item("a")));
         Device older = devices.device("cy", server);
         add(older.synced("list"), "milk");
         older.synced("list");
-        stored(server.space("list"), () -> server.space("list").<Item>set("typed").add(new Item("b")));
+        stored(
+                server.space("list"),
+                () -> server.space("list").<Item>set("typed").add(new Item("b")));
         older.synced("list");
         older.spaces().close();
         assertEquals(Set.of("milk"), items(server.space("list")));
 
         try (Spaces updated = client(server, older.store()).codec(WITH_ITEMS).open()) {
             done(updated.space("list").sync().synced());
-            assertEquals(Set.of(new Item("a"), new Item("b")), updated.space("list").set("typed").elements());
+            assertEquals(
+                    Set.of(new Item("a"), new Item("b")),
+                    updated.space("list").set("typed").elements());
         }
     }
 
     @Test
     void aSpaceThatIsUnloadedKeepsItsIdentityAndStillGetsChanges() {
-        Server server = devices.server(database, builder -> builder.unloadAfter(Duration.ofMillis(1)), limits -> limits);
-        try (Spaces spaces = client(server, new MemoryStore()).unloadAfter(Duration.ofMillis(1)).open()) {
+        Server server =
+                devices.server(database, builder -> builder.unloadAfter(Duration.ofMillis(1)), limits -> limits);
+        try (Spaces spaces = client(server, new MemoryStore())
+                .unloadAfter(Duration.ofMillis(1))
+                .open()) {
             Space list = spaces.space("list");
             for (int round = 0; round < 3; round++) {
                 done(list.sync().confirm(list.counter("n")::increment));
-                until(() -> spaces.stats().loaded() + server.process().spaces().stats().loaded() == 0);
+                until(() -> spaces.stats().loaded()
+                                + server.process().spaces().stats().loaded()
+                        == 0);
             }
             Device bob = devices.device("bob", server);
             assertEquals(3, bob.synced("list").counter("n").value());
-            assertEquals(1, bob.cable().frames.stream()
-                    .mapToInt(frame -> frame instanceof Frame.State state ? state.version().entries().size() : 0)
-                    .max().orElseThrow());
+            assertEquals(
+                    1,
+                    bob.cable().frames.stream()
+                            .mapToInt(frame -> frame instanceof Frame.State state
+                                    ? state.version().entries().size()
+                                    : 0)
+                            .max()
+                            .orElseThrow());
         }
     }
 
     @Test
     void whatExpiresAtTheServerLeavesAReaderWithoutARefusal() {
-        Server server = devices.server(database, builder -> builder.timeToLive("items", Duration.ofMillis(1)), limits -> limits);
+        Server server = devices.server(
+                database, builder -> builder.timeToLive("items", Duration.ofMillis(1)), limits -> limits);
         devices.access.put("bob list", Access.READ);
         Device bob = devices.device("bob", server);
         stored(server.space("list"), () -> {

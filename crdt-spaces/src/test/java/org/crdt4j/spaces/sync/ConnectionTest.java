@@ -81,7 +81,8 @@ final class ConnectionTest {
     @Test
     void anExpiredTokenIsRenewedOnTheSameConnection() {
         AtomicInteger issued = new AtomicInteger();
-        Device ann = devices.device(() -> "ann/" + issued.incrementAndGet(), new Cable(server.endpoint()), new MemoryStore());
+        Device ann = devices.device(
+                () -> "ann/" + issued.incrementAndGet(), new Cable(server.endpoint()), new MemoryStore());
         add(ann.space("list"), "milk");
         ann.synced("list");
         devices.expired.add("ann/1");
@@ -100,7 +101,9 @@ final class ConnectionTest {
         ann.synced("list");
         devices.expired.add("ann");
         server.endpoint().accessChanged();
-        assertEquals("the server does not accept the token", ann.await("list", State.OFFLINE).reason());
+        assertEquals(
+                "the server does not accept the token",
+                ann.await("list", State.OFFLINE).reason());
         assertEquals(Set.of("milk"), items(ann.space("list")));
         until(() -> server.endpoint().connections() == 0);
     }
@@ -135,11 +138,14 @@ final class ConnectionTest {
     @Test
     void aChangeWhoseHintIsLostArrivesByPolling() {
         try (Processes processes = new Processes(database)) {
-            Spaces deaf = processes.start(new Line(database).deaf(), builder -> builder.pollEvery(Duration.ofSeconds(1))).spaces();
+            Spaces deaf = processes
+                    .start(new Line(database).deaf(), builder -> builder.pollEvery(Duration.ofSeconds(1)))
+                    .spaces();
             try (SpaceEndpoint endpoint = SpaceEndpoint.<String>builder(
                             deaf, (token, handshake) -> Optional.of(token), (user, space) -> Access.READ)
                     .build()) {
-                Space list = devices.device(() -> "ann", new Cable(endpoint), new MemoryStore()).synced("list");
+                Space list = devices.device(() -> "ann", new Cable(endpoint), new MemoryStore())
+                        .synced("list");
                 add(server.space("list"), "milk");
                 until(() -> {
                     endpoint.tick();
@@ -150,7 +156,9 @@ final class ConnectionTest {
     }
 
     private static List<String> seen(Presence presence) {
-        return presence.others().stream().map(peer -> peer.user() + peer.state()).toList();
+        return presence.others().stream()
+                .map(peer -> peer.user() + peer.state())
+                .toList();
     }
 
     @Test
@@ -189,7 +197,8 @@ final class ConnectionTest {
         bob.cable().frames.clear();
         anns.set(Map.of("secret", "1"));
         until(() -> seen(anns).isEmpty() && seen(bobs).isEmpty());
-        assertFalse(bob.cable().frames.stream().anyMatch(frame -> frame.toString().contains("secret")));
+        assertFalse(
+                bob.cable().frames.stream().anyMatch(frame -> frame.toString().contains("secret")));
     }
 
     @Test

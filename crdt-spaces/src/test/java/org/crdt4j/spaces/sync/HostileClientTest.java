@@ -129,7 +129,9 @@ final class HostileClientTest {
     private static byte[] upload(ReplicaId identity, String... items) {
         try (Replica replica = writer(identity)) {
             Arrays.stream(items).forEach(replica.<String>set("items")::add);
-            return ReplicaLog.of(replica).upload(VersionVector.empty(), MESSAGE_BYTES).get(0);
+            return ReplicaLog.of(replica)
+                    .upload(VersionVector.empty(), MESSAGE_BYTES)
+                    .get(0);
         }
     }
 
@@ -165,16 +167,21 @@ final class HostileClientTest {
         Queue<Object> heard = new ConcurrentLinkedQueue<>();
         var unused = server.space("list").onChange("", heard::add);
         Raw eve = new Raw().logIn();
-        List<ReplicaId> others = new ArrayList<>(versionIn(eve.ask("list", Receipt.NONE)).origins());
+        List<ReplicaId> others =
+                new ArrayList<>(versionIn(eve.ask("list", Receipt.NONE)).origins());
         others.add(ReplicaId.of(7));
         others.add(KEY.identity("another", 1));
 
         for (ReplicaId other : others) {
-            assertEquals(Frame.Verdict.REFUSED, eve.upload("list", upload(other, "a", "b", "c")).verdict());
+            assertEquals(
+                    Frame.Verdict.REFUSED,
+                    eve.upload("list", upload(other, "a", "b", "c")).verdict());
         }
         assertEquals(Set.of("rye", "milk"), items(server.space("list")));
         assertEquals(List.of(), List.copyOf(heard));
-        assertEquals(Frame.Verdict.WRITABLE, eve.upload("list", upload(KEY.identity("list", 1), "own")).verdict());
+        assertEquals(
+                Frame.Verdict.WRITABLE,
+                eve.upload("list", upload(KEY.identity("list", 1), "own")).verdict());
     }
 
     @Test
@@ -184,10 +191,15 @@ final class HostileClientTest {
         Frame.State state = eve.ask("list", Receipt.NONE);
         ReplicaId anns = versionIn(state).origins().get(0);
 
-        assertFalse(eve.ask("list", new Receipt(0, VersionVector.of(anns, 9), state.seal())).keepsReceipt());
-        assertEquals(Frame.Verdict.REFUSED, eve.upload("list", upload(anns, "a", "b")).verdict());
-        assertFalse(eve.ask("another", new Receipt(0, versionIn(state), state.seal())).keepsReceipt());
-        assertEquals(Frame.Verdict.REFUSED, eve.upload("another", upload(anns, "a")).verdict());
+        assertFalse(eve.ask("list", new Receipt(0, VersionVector.of(anns, 9), state.seal()))
+                .keepsReceipt());
+        assertEquals(
+                Frame.Verdict.REFUSED,
+                eve.upload("list", upload(anns, "a", "b")).verdict());
+        assertFalse(eve.ask("another", new Receipt(0, versionIn(state), state.seal()))
+                .keepsReceipt());
+        assertEquals(
+                Frame.Verdict.REFUSED, eve.upload("another", upload(anns, "a")).verdict());
     }
 
     @Test
@@ -214,11 +226,15 @@ final class HostileClientTest {
         devices.access.putAll(Map.of("eve list", Access.READ, "eve private", Access.NONE, "eve absent", Access.NONE));
         Raw eve = new Raw().logIn();
         eve.ask("list", Receipt.NONE);
-        assertEquals(Frame.Verdict.READ_ONLY, eve.upload("list", upload(KEY.identity("list", 1), "a")).verdict());
+        assertEquals(
+                Frame.Verdict.READ_ONLY,
+                eve.upload("list", upload(KEY.identity("list", 1), "a")).verdict());
         assertEquals(Set.of(), items(server.space("list")));
 
         eve.say(new Frame.Watch(List.of("absent", "private"), List.of(0L)));
-        assertEquals(Map.of(0, List.of(Frame.NO_TAG, Frame.NO_TAG)), eve.next(Frame.Tags.class).groups());
+        assertEquals(
+                Map.of(0, List.of(Frame.NO_TAG, Frame.NO_TAG)),
+                eve.next(Frame.Tags.class).groups());
         for (String space : List.of("private", "absent", Secrets.SPACE)) {
             eve.say(new Frame.Sync(space, Receipt.NONE, false, NOTHING, new byte[0]));
             assertEquals(new Frame.Declined(space, Frame.Why.NO_ACCESS), eve.next(Frame.Declined.class));
@@ -237,7 +253,12 @@ final class HostileClientTest {
             byte[] upload = upload(KEY.identity("list", round), "a", "b");
             List<Frame> frames = List.of(
                     new Frame.Sync("list", null, false, NOTHING, upload),
-                    new Frame.Sync("list", Receipt.NONE, true, VersionDiff.between(VersionVector.empty(), VersionVector.of(ReplicaId.of(1), 5)), new byte[0]),
+                    new Frame.Sync(
+                            "list",
+                            Receipt.NONE,
+                            true,
+                            VersionDiff.between(VersionVector.empty(), VersionVector.of(ReplicaId.of(1), 5)),
+                            new byte[0]),
                     new Frame.Watch(List.of("list", "list/a"), List.of(1L)),
                     new Frame.Here("list", Map.of("a", "b")));
             byte[] bytes = Frames.encode(frames.get(Math.max(0, random.nextInt(-4, frames.size()))));
@@ -270,7 +291,9 @@ final class HostileClientTest {
     @Test
     void aClientThatDoesNotReadGetsALimitedQueue() {
         SplittableRandom random = new SplittableRandom(1);
-        stored(server.space("large"), () -> random.longs(20_000).forEach(server.space("large").<Long>set("n")::add));
+        stored(
+                server.space("large"),
+                () -> random.longs(20_000).forEach(server.space("large").<Long>set("n")::add));
         Raw eve = new Raw().logIn();
         eve.reads = false;
         eve.unread.set(1 << 20);
@@ -313,7 +336,9 @@ final class HostileClientTest {
         Space full = ann.space("full");
         SplittableRandom random = new SplittableRandom(1);
         until(() -> {
-            var stored = full.sync().confirm(() -> add(full, random.longs(2_000).boxed().toList().toString()));
+            var stored = full.sync()
+                    .confirm(
+                            () -> add(full, random.longs(2_000).boxed().toList().toString()));
             return done(stored.handle((none, failure) -> failure != null));
         });
         assertTrue(ann.await("full", State.REFUSED).reason().contains("1048576 bytes"));

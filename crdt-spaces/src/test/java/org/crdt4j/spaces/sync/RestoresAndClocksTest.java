@@ -48,7 +48,8 @@ final class RestoresAndClocksTest {
     }
 
     private static List<Object> content(Space space) {
-        return List.of(items(space), space.counter("n").value(), space.text("text").toString());
+        return List.of(
+                items(space), space.counter("n").value(), space.text("text").toString());
     }
 
     private static void move(Device device, Server to) {
@@ -142,7 +143,8 @@ final class RestoresAndClocksTest {
         ann.space("list").<String>register("title").assign("ann's");
         ann.goOnline();
         ann.synced("list");
-        assertEquals(Optional.of("ann's"), server.space("list").register("title").value());
+        assertEquals(
+                Optional.of("ann's"), server.space("list").register("title").value());
 
         long sent = System.currentTimeMillis();
         until(() -> System.currentTimeMillis() > sent + 1);
@@ -158,7 +160,8 @@ final class RestoresAndClocksTest {
         ann.cable().skew = Duration.ofDays(400);
         done(list.sync().confirm(() -> list.<String>register("title").assign("first")));
         done(list.sync().confirm(() -> list.<String>register("title").assign("second")));
-        assertEquals(Optional.of("second"), server.space("list").register("title").value());
+        assertEquals(
+                Optional.of("second"), server.space("list").register("title").value());
     }
 
     @Test
@@ -210,7 +213,8 @@ final class RestoresAndClocksTest {
         ann.spaces().close();
 
         Server fresh = devices.server(database);
-        Space back = devices.device(() -> "ann", new Cable(fresh.endpoint()), ann.store()).synced("list");
+        Space back = devices.device(() -> "ann", new Cable(fresh.endpoint()), ann.store())
+                .synced("list");
         for (Space each : List.of(back, fresh.space("list"), bob.synced("list"))) {
             assertEquals("hello!", each.text("text").toString());
             assertEquals(List.of("padding", "text"), each.names("", "", 10));
@@ -222,7 +226,10 @@ final class RestoresAndClocksTest {
         SplittableRandom random = new SplittableRandom(spaces.stats().commits());
         long before = spaces.stats().snapshots();
         until(() -> {
-            stored(space, () -> space.<String>register("padding").assign(random.longs(300).boxed().toList().toString()));
+            stored(
+                    space,
+                    () -> space.<String>register("padding")
+                            .assign(random.longs(300).boxed().toList().toString()));
             return spaces.stats().snapshots() > before;
         });
     }

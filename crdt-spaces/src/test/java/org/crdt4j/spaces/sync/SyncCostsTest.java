@@ -98,7 +98,9 @@ final class SyncCostsTest {
     @Test
     void aLargeOfflineEditGoesUpInPartsAndGoesOnAfterABreak() {
         Server server = devices.server(
-                database, builder -> builder, limits -> limits.maxMessageBytes(64 << 10).bytesPerSecond(1 << 30));
+                database,
+                builder -> builder,
+                limits -> limits.maxMessageBytes(64 << 10).bytesPerSecond(1 << 30));
         Device ann = devices.device("ann", server);
         ann.goOffline("list");
         Space list = ann.space("list");
@@ -120,13 +122,17 @@ final class SyncCostsTest {
         });
         ann.await("list", State.OFFLINE);
         assertEquals(State.SENDING, midway.get().state());
-        assertTrue(0 < midway.get().doneBytes() && midway.get().doneBytes() < midway.get().totalBytes());
+        assertTrue(0 < midway.get().doneBytes()
+                && midway.get().doneBytes() < midway.get().totalBytes());
 
         ann.goOnline();
         ann.synced("list");
         Device bob = devices.device("bob", server);
-        assertEquals(list.set("numbers").elements(), bob.synced("list").set("numbers").elements());
-        assertEquals(list.text("text").toString(), bob.space("list").text("text").toString());
+        assertEquals(
+                list.set("numbers").elements(),
+                bob.synced("list").set("numbers").elements());
+        assertEquals(
+                list.text("text").toString(), bob.space("list").text("text").toString());
         assertTrue(bob.cable().frames.stream().anyMatch(Frame.More.class::isInstance));
     }
 
