@@ -61,7 +61,7 @@ record CrdtProperties(
      * @param secrets Shared secret of the cluster, at least 16 characters, best 32 random bytes as text. Several, separated by commas, while it is replaced.
      * @param sslBundle Name of the SSL bundle for TLS between nodes.
      * @param insecure Whether to allow addresses beyond this machine without a secret or TLS.
-     * @param catchUpTimeout How long the start of the application waits for the data of a peer; longer while objects keep arriving. Only if there are seeds.
+     * @param catchUpTimeout How long the start of the application waits for the data of a peer; longer while a peer is sending it. Only if there are seeds.
      * @param leave Whether the node leaves the cluster for good when the application ends. By default only without a storage.
      * @param retireAfter How long a member without storage must be dead before it is retired.
      * @param retireManually Whether the node retires no member by itself.

@@ -4,8 +4,11 @@ package org.crdt4j.spring;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.crdt4j.net.node.GossipNode;
-import org.crdt4j.replica.CatchUp;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaStats;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -23,6 +26,8 @@ final class NodeStartup implements BeanFactoryPostProcessor, BeanFactoryInitiali
     static final String NODE = "crdt4jNode";
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.spring");
+    private static final Duration STEP = Duration.ofMillis(250);
+    private static final Duration STALL = Duration.ofSeconds(30);
     private static final String REGISTRATION = "org.springframework.boot.web.servlet.ServletContextInitializer";
 
     /** A web server creates its filters and servlets before all other beans, and begins with their registrations. */
@@ -47,28 +52,55 @@ final class NodeStartup implements BeanFactoryPostProcessor, BeanFactoryInitiali
         }
     }
 
-    /** Waits for the data of a peer, and beyond the timeout as long as objects keep arriving. */
-    static void awaitData(GossipNode node, Duration timeout) {
-        if (timeout.isZero()) {
-            return;
+    static void warnOfEarlyBeans(ConfigurableListableBeanFactory beans) {
+        List<String> early = Stream.of(beans.getBeanNamesForType(Replica.class, true, false))
+                .flatMap(replica -> Stream.of(beans.getDependentBeans(replica)))
+                .filter(name -> !name.equals(NODE))
+                .toList();
+        if (!early.isEmpty()) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the beans {0} got the replica before the data of its peers; if one of them declares a"
+                            + " GossipNodeCustomizer, make that method static",
+                    early);
         }
+    }
+
+    /** Waits for the data of a peer, and beyond the timeout as long as a peer is sending it. */
+    static void awaitData(GossipNode node, Duration timeout) {
         try {
-            long received = 0;
-            while (!node.awaitData(timeout)) {
-                long before = received;
-                received = node.replica().catchUp().map(CatchUp::received).orElse(0L);
-                if (received <= before) {
-                    LOGGER.log(
-                            Level.WARNING,
-                            "{0} starts without the data of a peer, and is not ready until it has it; check"
-                                    + " crdt4j.node.seeds, or raise crdt4j.node.catch-up-timeout from {1}",
-                            node.replica().name(),
-                            timeout);
-                    return;
-                }
+            if (!timeout.isZero() && !node.awaitData(timeout) && !awaitTransfer(node)) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "{0} starts without the data of a peer, and is not ready until it has it; check"
+                                + " crdt4j.node.seeds, or raise crdt4j.node.catch-up-timeout from {1}",
+                        node.replica().name(),
+                        timeout);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /* A peer is known to have more long before its first object arrives, since it has to encode it. */
+    private static boolean awaitTransfer(GossipNode node) throws InterruptedException {
+        List<Object> before = List.of();
+        long lastProgress = System.nanoTime();
+        while (true) {
+            ReplicaStats stats = node.replica().stats();
+            List<Object> progress =
+                    List.of(stats.objects(), stats.behind(), node.replica().catchUp());
+            if (!progress.equals(before)) {
+                before = progress;
+                lastProgress = System.nanoTime();
+            }
+            boolean isComing = !node.peers().isEmpty()
+                    && stats.behind().values().stream().anyMatch(events -> events > 0)
+                    && System.nanoTime() - lastProgress < STALL.toNanos();
+            boolean hasData = node.awaitData(STEP);
+            if (hasData || !isComing) {
+                return hasData;
+            }
         }
     }
 }

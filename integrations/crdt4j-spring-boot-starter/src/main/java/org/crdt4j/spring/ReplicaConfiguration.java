@@ -14,6 +14,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.crdt4j.replica.Storage;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -96,7 +97,8 @@ class ReplicaConfiguration {
             ObjectProvider<Storage> storages,
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<GossipNodeCustomizer> customizers,
-            NodeShutdown shutdown) {
+            NodeShutdown shutdown,
+            ConfigurableListableBeanFactory beans) {
         GossipNode.Builder builder = builder(replica, properties.node(), bundles);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         boolean isStored = properties.storage().directory() != null
@@ -105,6 +107,7 @@ class ReplicaConfiguration {
         shutdown.endWithReplica(
                 node, Objects.requireNonNullElse(properties.node().leave(), !isStored));
         if (!node.hasData() || !properties.node().seeds().isEmpty()) {
+            NodeStartup.warnOfEarlyBeans(beans);
             NodeStartup.awaitData(node, properties.node().catchUpTimeout());
         }
         return node;

@@ -4,6 +4,7 @@ package org.crdt4j.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -15,6 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +125,15 @@ final class RolloutTest {
         Application.await(() -> fresh.get(1).ask("probe").equals("ready 3"));
     }
 
+    /* The starter must load without them. */
+    private static String withoutOptionalJars() {
+        Pattern optional = Pattern.compile(
+                "caffeine|crdt-yjs|jakarta.servlet|tomcat|micrometer-core|spring-(tx|jdbc|boot-sql|boot-health)");
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !optional.matcher(entry).find())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     /* The seeds are all pods, ready or not, as with a headless service. */
     private List<Pod> startTwo() throws IOException {
         List<String> addresses;
@@ -137,7 +150,7 @@ final class RolloutTest {
                             "-XX:TieredStopAtLevel=1",
                             "-XX:+UseSerialGC",
                             "-cp",
-                            System.getProperty("java.class.path"),
+                            withoutOptionalJars(),
                             Shop.class.getName(),
                             "crdt4j.node.cluster=rollout-"
                                     + ProcessHandle.current().pid(),

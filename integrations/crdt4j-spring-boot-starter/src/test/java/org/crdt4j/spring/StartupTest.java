@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
@@ -75,6 +77,23 @@ final class StartupTest {
                 assertEquals(
                         Optional.of("42"),
                         application.getBean(Replica.class).register("price").value());
+            }
+        }
+    }
+
+    @Test
+    void start_waitsBeyondTheTimeoutWhileAPeerIsSending() {
+        try (Replica full = Replica.builder("full").open();
+                Replica empty = Replica.builder("empty").open()) {
+            IntStream.range(0, 10_000)
+                    .forEach(index -> full.counter("c" + index).increment());
+            try (GossipNode peer = GossipNode.builder(full).start();
+                    GossipNode node = GossipNode.builder(empty)
+                            .seeds(peer.address().toString())
+                            .start()) {
+                Application.await(() -> node.hasData() || empty.stats().behind().containsKey(full.id()));
+                NodeStartup.awaitData(node, Duration.ofNanos(1));
+                assertEquals(10_000, empty.stats().objects());
             }
         }
     }
