@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -230,6 +231,20 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         List<Dot> newDots = new ArrayList<>();
         shown.forEach(value -> newDots.add(events.next()));
         return of(newDots, List.copyOf(shown));
+    }
+
+    /** Only adds, so a write keeps its time, and loses against a later one as before. */
+    @InternalApi
+    @Override
+    public DotFun<V> revived(DotFun<V> earlier, Revival revival, Reissue events) {
+        List<V> present = List.copyOf(values());
+        List<V> lost =
+                earlier.keepingDots(dot -> revival.expired().covers(dot.replica(), dot.counter())).values().stream()
+                        .filter(value -> !present.contains(value))
+                        .toList();
+        return lost.isEmpty()
+                ? empty()
+                : of(lost.stream().map(value -> events.next()).toList(), lost);
     }
 
     @Override

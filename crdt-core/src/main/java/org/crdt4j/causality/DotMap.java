@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntBiFunction;
+import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.internal.Thresholds;
 import org.jspecify.annotations.Nullable;
 
@@ -488,6 +489,23 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
             if (events.count() > before) {
                 keys.add(key);
                 stores.add(united);
+            }
+        });
+        return keys.isEmpty() ? empty() : of(keys, stores, true);
+    }
+
+    @InternalApi
+    @Override
+    public final DotMap<K, S> revived(DotMap<K, S> earlier, Revival revival, Reissue events) {
+        List<K> keys = new ArrayList<>();
+        List<S> stores = new ArrayList<>();
+        earlier.forEach((key, then) -> {
+            S now = get(key);
+            long before = events.count();
+            S revived = (now == null ? then.bottom() : now).revived(then, revival, events);
+            if (events.count() > before) {
+                keys.add(key);
+                stores.add(revived);
             }
         });
         return keys.isEmpty() ? empty() : of(keys, stores, true);

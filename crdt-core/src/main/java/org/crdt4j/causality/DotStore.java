@@ -135,6 +135,17 @@ public interface DotStore<S extends DotStore<S>> {
     }
 
     /**
+     * Reissues the content that an earlier version of this store had and that has expired since.
+     *
+     * @param events creates the new dots and records the replaced ones
+     * @return the content of the delta, whose context is in {@code events}
+     */
+    @InternalApi
+    default S revived(S earlier, Revival revival, Reissue events) {
+        return revival.concerns(earlier) ? united(earlier, events) : bottom();
+    }
+
+    /**
      * Gives the present time to writes whose time is too late for peers. Does nothing for stores without times.
      *
      * @param writes selects the writes and creates the new events and times

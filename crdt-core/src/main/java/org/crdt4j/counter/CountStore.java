@@ -17,6 +17,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
@@ -185,6 +186,12 @@ public final class CountStore implements DotStore<CountStore> {
                 get(index, TOTAL),
                 get(index, RESET_EVENT),
                 get(index, RESET_TOTAL));
+    }
+
+    @Nullable
+    Entry entryOf(ReplicaId origin) {
+        int index = indexOf(origin);
+        return index < 0 ? null : entry(index);
     }
 
     private Stream<Entry> stream() {
@@ -402,6 +409,11 @@ public final class CountStore implements DotStore<CountStore> {
     @Override
     public CountStore united(CountStore other, Reissue events) {
         return CountUnion.of(this, other, events);
+    }
+
+    @Override
+    public CountStore revived(CountStore earlier, Revival revival, Reissue events) {
+        return CountRevival.of(this, earlier, revival, events);
     }
 
     /** Always includes entries that were reset, since a reset has no dot that shows whether the peer has it. */

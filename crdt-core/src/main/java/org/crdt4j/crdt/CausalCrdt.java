@@ -15,6 +15,7 @@ import org.crdt4j.causality.DotStore.Owner;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
@@ -224,6 +225,16 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         Reissue events = new Reissue(replicaContext::nextDot);
         S united = store.united(theirs, events);
         return events.count() == 0 ? emptyDelta() : joinOwn(new Causal<>(united, events.context()));
+    }
+
+    /** A mutator that brings back what an earlier store of this object had and that has expired, see {@link DotStore#revived}. */
+    @InternalApi
+    public final void revive(S earlier, Revival revival) {
+        Reissue events = new Reissue(replicaContext::nextDot);
+        S revived = frozenStore().revived(earlier, revival, events);
+        if (events.count() > 0) {
+            joinOwn(new Causal<>(revived, events.context()));
+        }
     }
 
     private Causal<S> emptyDelta() {

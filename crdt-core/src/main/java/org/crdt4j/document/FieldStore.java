@@ -9,6 +9,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.crdt.WireFormat;
 
 /**
@@ -75,6 +76,17 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     @SuppressWarnings("unchecked")
     private static <S extends DotStore<S>> S united(DotStore<S> mine, DotStore<?> theirs, Reissue events) {
         return mine.united((S) theirs, events);
+    }
+
+    @Override
+    public FieldStore revived(FieldStore earlier, Revival revival, Reissue events) {
+        return with(revived(content, earlier.content, revival, events));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S extends DotStore<S>> S revived(
+            DotStore<S> now, DotStore<?> earlier, Revival revival, Reissue events) {
+        return now.revived((S) earlier, revival, events);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
 import org.crdt4j.crdt.WireOutput;
@@ -79,6 +80,11 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
     @Override
     public KeyStore<S> united(KeyStore<S> other, Reissue events) {
         return with(alive.united(other.alive, events), child.united(other.child, events));
+    }
+
+    @Override
+    public KeyStore<S> revived(KeyStore<S> earlier, Revival revival, Reissue events) {
+        return with(alive.revived(earlier.alive, revival, events), child.revived(earlier.child, revival, events));
     }
 
     @Override

@@ -2,18 +2,27 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.counter.CounterMap;
 import org.crdt4j.crdt.Crdt;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 
 /** Objects under a prefix are deleted when they have not changed for long. */
@@ -72,6 +81,7 @@ final class TimeToLiveTest {
         assertEquals(Set.of("orders"), eu.names());
         assertEquals(List.of("cart/bob", "cart/ann"), heard);
 
+        pass(MONTH.multipliedBy(2), eu); // drops the notes of the expiries
         long events = eu.stats().localEvents();
         pass(MONTH, eu);
         pass(MONTH, eu);
@@ -79,7 +89,7 @@ final class TimeToLiveTest {
     }
 
     @Test
-    void concurrentChange_survives() {
+    void concurrentChange_keepsTheObject() {
         eu.set("cart/ann").add("tea");
         eu.counter("cart/count").increment(5);
         Talk.among(eu, us);
@@ -89,8 +99,142 @@ final class TimeToLiveTest {
         eu.expire();
         assertEquals(Set.of(), eu.names());
         Talk.among(eu, us);
+        assertEquals(Set.of("tea", "milk"), eu.set("cart/ann").snapshot());
+        assertEquals(7, eu.counter("cart/count").value());
+
+        pass(MONTH.minusDays(1), eu, us);
+        assertEquals(2, us.names().size());
+        pass(Duration.ofDays(2), eu, us);
+        Talk.among(eu, us);
+        assertEquals(Set.of(), us.names());
+    }
+
+    private static void fill(Replica replica, String word) {
+        replica.map("cart/map").put(word, 1);
+        replica.multiMap("cart/multi").put("key", word);
+        replica.counterMap("cart/counts").increment("all", 2);
+        replica.counterMap("cart/counts").increment(word);
+        replica.removeWinsSet("cart/careful").add(word);
+        replica.text("cart/text").append(word);
+        replica.richText("cart/rich").append(word);
+        replica.richText("cart/rich").markExactly(0, 1, word, true);
+        replica.list("cart/list").add(word);
+        replica.movableList("cart/movable").add(word);
+        replica.expiringMap("cart/leases").put(word, 1, Duration.ofDays(300));
+        replica.update(
+                tx -> tx.mapOf("cart/nested", CounterMap.<String>type()).update(word, map -> map.increment(word)));
+        replica.document("cart/document").update(document -> {
+            document.at("lines", word).assign("one");
+            document.at("total").increment(3);
+        });
+    }
+
+    private static Map<String, Object> values(Replica replica) {
+        Map<String, Object> values = new TreeMap<>();
+        replica.names()
+                .forEach(name -> values.put(
+                        name, replica.state().objects().find(name).orElseThrow().hold(Crdt::value)));
+        return values;
+    }
+
+    @Test
+    void concurrentChange_keepsEveryType() {
+        fill(eu, "tea");
+        Talk.among(eu, us);
+        nanos += MONTH.toNanos();
+        fill(us, "milk");
+        Map<String, Object> wanted = values(us);
+        eu.expire();
+        assertEquals(Set.of(), eu.names());
+        Talk.among(eu, us);
+        for (String name : wanted.keySet()) {
+            assertEquals(wanted.get(name), values(eu).get(name), name);
+            assertEquals(wanted.get(name), values(us).get(name), name);
+        }
+    }
+
+    @Test
+    void concurrentRemoval_keepsTheRest_alsoAfterARestart() {
+        Storage storage = new InMemoryStorage();
+        eu.<String>set("cart/ann").addAll(List.of("tea", "milk"));
+        try (Replica stored = builder(3).storage(storage).open()) {
+            Talk.among(eu, stored);
+            nanos += MONTH.toNanos();
+            stored.set("cart/ann").remove("tea");
+        }
+        eu.expire();
+        for (int hour = 0; hour < 3; hour++) {
+            pass(Duration.ofHours(1), eu); // it drops the empty object
+        }
+        for (int start = 0; start < 2; start++) {
+            try (Replica again = builder(3).storage(storage).open()) {
+                Talk.among(eu, again);
+                assertEquals(Set.of("milk"), eu.set("cart/ann").snapshot());
+            }
+        }
+    }
+
+    @Test
+    void deletionByTheApplication_isNotUndone() {
+        eu.set("cart/ann").add("tea");
+        eu.set("cart/bob").addAll(List.of("tea", "rum"));
+        Talk.among(eu, us);
+        eu.set("cart/ann").delete();
+        eu.set("cart/bob").remove("rum");
+        nanos += MONTH.toNanos();
+        eu.expire();
+        us.set("cart/ann").add("milk");
+        us.set("cart/bob").add("milk");
+        Talk.among(eu, us);
         assertEquals(Set.of("milk"), eu.set("cart/ann").snapshot());
-        assertEquals(2, eu.counter("cart/count").value());
+        assertFalse(eu.set("cart/bob").contains("rum"));
+    }
+
+    /** Some replicas expire a counter and the others add to it; then their pushes and answers arrive in any order. */
+    @Test
+    void anyNumberOfWriters_countTheTotalOnce() {
+        for (int seed = 0; seed < Scale.of(100); seed++) {
+            Random random = new Random(seed);
+            List<Replica> all = LongStream.rangeClosed(1, 4)
+                    .mapToObj(id -> builder(id).open())
+                    .collect(Collectors.toList());
+            all.forEach(replica -> replica.counterMap("cart/ann").increment("tea", 100));
+            Talk.among(all.toArray(Replica[]::new));
+            List<byte[]> pushes = new ArrayList<>();
+            all.forEach(replica -> replica.onPush(pushes::add));
+            nanos += MONTH.toNanos();
+            Collections.shuffle(all, random);
+            int writers = 1 + random.nextInt(3);
+            all.subList(0, writers)
+                    .forEach(replica -> replica.counterMap("cart/ann").increment("tea"));
+            all.subList(writers, 4).forEach(Replica::expire);
+            for (int step = 0; step < 20; step++) {
+                Collections.shuffle(all, random);
+                if (random.nextInt(8) == 0) {
+                    Talk.among(all.get(0), all.get(1));
+                } else {
+                    all.get(0).receive(pushes.get(random.nextInt(pushes.size())));
+                }
+            }
+            pass(Duration.ZERO, all.toArray(Replica[]::new));
+            pass(Duration.ofSeconds(5), all.toArray(Replica[]::new));
+            pass(Duration.ofSeconds(5), all.toArray(Replica[]::new));
+            for (Replica replica : all) {
+                assertEquals(
+                        Map.of("tea", BigInteger.valueOf(400 + writers)),
+                        values(replica).get("cart/ann"),
+                        "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void notesOfExpiries_areDropped() {
+        for (int day = 0; day < 200; day++) {
+            eu.set("cart/guest/" + day).add("tea");
+            pass(Duration.ofDays(1), eu);
+        }
+        assertTrue(eu.state().objects().size() < 12, () -> eu.state().objects().size() + " objects");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.journal.Journal;
+import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
@@ -20,6 +21,7 @@ import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
 
 /** Follows the changes of objects, and removes what has expired. Guarded by the replica's lock. */
 public final class Expiry implements Upkeep {
@@ -28,6 +30,8 @@ public final class Expiry implements Upkeep {
 
     /* the objects or nested entries of one round, so that updates do not wait long */
     private static final int PORTION = 1_000;
+
+    private static final long NANOS_BETWEEN_PAGES = TimeUnit.MINUTES.toNanos(1);
 
     private static final double SHORTEST_GRACE_NANOS = 0.25e9;
     private static final double LONGEST_GRACE_NANOS = 2e9;
@@ -48,6 +52,13 @@ public final class Expiry implements Upkeep {
     /* the longest prefix first */
     private final List<Lifetime> lifetimes;
 
+    private final ExpiryLog log;
+
+    /* null if no object has a time to live */
+    private final @Nullable Rescue rescue;
+
+    private boolean isOpen;
+    private long pagesDueAt;
     private long lastOwnEvent;
     private boolean isDriven;
 
@@ -57,6 +68,7 @@ public final class Expiry implements Upkeep {
     public Expiry(
             ReplicaState state,
             Updates updates,
+            Listeners listeners,
             Journal journal,
             InstantSource time,
             Map<String, Duration> timesToLive) {
@@ -69,12 +81,17 @@ public final class Expiry implements Upkeep {
         leases = new Leases(state.objects(), updates);
         nested = new NestedLeases(state.objects(), identity, updates);
         contact = new Contact(identity, state.received(), state.counters());
+        log = new ExpiryLog(state.objects(), identity, updates, time);
+        rescue = timesToLive.isEmpty() ? null : new Rescue(state, updates, listeners, log);
         lifetimes = timesToLive.entrySet().stream()
-                .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, time))
+                .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
                 .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
                         .thenComparing(each -> each.prefix))
                 .toList();
         state.objects().onChange(this::changed);
+        if (rescue != null) {
+            state.objects().beforeJoinBy(this::beforeJoin);
+        }
     }
 
     /** Must be called after recovery, with the most by which the clocks of two replicas may differ. */
@@ -83,6 +100,23 @@ public final class Expiry implements Upkeep {
         leases.resume(time.millis(), skewMillis);
         nested.resume(time.millis(), skewMillis);
         changes = 0;
+        isOpen = true;
+    }
+
+    /* a journal already has the revivals that followed its deletions */
+    private void beforeJoin(ObjectEntry<?, ?, ?> entry) {
+        if (isOpen && rescue != null && lifetimeOf(entry) != null) {
+            rescue.beforeJoin(entry);
+        }
+    }
+
+    private @Nullable Lifetime lifetimeOf(ObjectEntry<?, ?, ?> entry) {
+        for (int index = 0; index < lifetimes.size(); index++) {
+            if (entry.name().startsWith(lifetimes.get(index).prefix) && !ObjectNames.isInternal(entry.name())) {
+                return lifetimes.get(index);
+            }
+        }
+        return null;
     }
 
     private void changed(ObjectEntry<?, ?, ?> entry) {
@@ -92,13 +126,12 @@ public final class Expiry implements Upkeep {
             nested.changed(entry.name(), now());
             changes++;
         }
-        for (int index = 0; index < lifetimes.size(); index++) {
-            Lifetime lifetime = lifetimes.get(index);
-            if (entry.name().startsWith(lifetime.prefix) && !ObjectNames.isInternal(entry.name())) {
-                lifetime.changed(entry, now(), isOwnChange(entry));
-                changes++;
-                return;
-            }
+        Lifetime lifetime = lifetimeOf(entry);
+        if (lifetime != null) {
+            lifetime.changed(entry, now(), isOwnChange(entry));
+            changes++;
+        } else if (rescue != null && ExpiryLog.isPage(entry)) {
+            rescue.notesChanged();
         }
     }
 
@@ -127,8 +160,24 @@ public final class Expiry implements Upkeep {
     }
 
     @Override
+    public void afterMessage() {
+        if (rescue != null) {
+            rescue.run(now(), grace());
+        }
+    }
+
+    private void keepNotes() {
+        afterMessage();
+        if (rescue != null && now() >= pagesDueAt) {
+            pagesDueAt = now() + NANOS_BETWEEN_PAGES;
+            log.dropOldPages();
+        }
+    }
+
+    @Override
     public void onTick() {
         isDriven = true;
+        keepNotes();
         long now = now();
         long grace = grace();
         int most = PORTION + Math.max(0, changes);
@@ -172,6 +221,7 @@ public final class Expiry implements Upkeep {
     /** Removes a portion of what has expired, without waiting for other replicas; returns whether more may be left. */
     public boolean expireNow() {
         isDriven = true;
+        keepNotes();
         long now = now();
         leases.run(now, 0);
         boolean isLeft = nested.run(now, 0, PORTION);

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,13 +25,14 @@ final class Lifetime {
 
     private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
     private static final long LONGEST_UNRECORDED_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int NOTES_PER_EVENT = 256;
 
     private record Change(long at, boolean isOwn) {}
 
     final String prefix;
     final long nanos;
     private final ObjectStore objects;
-    private final Updates updates;
+    private final ExpiryLog log;
     private final InstantSource time;
     private final Ages ages;
     private final Deadlines<String> deadlines = new Deadlines<>();
@@ -45,11 +47,12 @@ final class Lifetime {
 
     private boolean hasWarned;
 
-    Lifetime(String prefix, Duration duration, ObjectStore objects, Updates updates, InstantSource time) {
+    Lifetime(
+            String prefix, Duration duration, ObjectStore objects, Updates updates, ExpiryLog log, InstantSource time) {
         this.prefix = prefix;
         this.nanos = duration.toNanos();
         this.objects = objects;
-        this.updates = updates;
+        this.log = log;
         this.time = time;
         ages = new Ages(prefix, duration.toMillis(), objects, updates);
     }
@@ -71,17 +74,20 @@ final class Lifetime {
     /** Looks at up to a number of changed objects, and deletes up to as many; returns whether work may be left. */
     boolean run(long now, long grace, int most) {
         schedule(now, most);
-        for (int left = most; left > 0; left--) {
-            String name = deadlines.poll(now, grace);
-            if (name == null) {
-                return !changed.isEmpty();
-            }
+        List<ObjectEntry<?, ?, ?>> expired = new ArrayList<>(0);
+        int left = most;
+        for (String name; left > 0 && (name = deadlines.poll(now, grace)) != null; left--) {
             if (!changed.containsKey(name)) {
-                objects.named(name).stream().filter(this::isVisible).forEach(updates::delete);
-                changed.remove(name);
+                objects.named(name).stream().filter(this::isVisible).forEach(expired::add);
             }
         }
-        return true;
+        for (int from = 0; from < expired.size(); from += NOTES_PER_EVENT) {
+            log.expire(
+                    expired.subList(from, Math.min(expired.size(), from + NOTES_PER_EVENT)),
+                    TimeUnit.NANOSECONDS.toMillis(nanos));
+        }
+        expired.forEach(entry -> changed.remove(entry.name()));
+        return left == 0 || !changed.isEmpty();
     }
 
     private boolean isVisible(ObjectEntry<?, ?, ?> entry) {

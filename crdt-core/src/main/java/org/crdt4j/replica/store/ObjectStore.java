@@ -56,6 +56,7 @@ public final class ObjectStore {
 
     private Consumer<ObjectEntry<?, ?, ?>> observing = entry -> {};
     private Consumer<ObjectEntry<?, ?, ?>> followers = entry -> {};
+    private Consumer<ObjectEntry<?, ?, ?>> beforeJoin = entry -> {};
 
     ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts) {
         this.contexts = contexts;
@@ -70,6 +71,16 @@ public final class ObjectStore {
     /** Adds an action that receives each object after a change. It runs within that change, so it should only take a note. */
     public void onChange(Consumer<ObjectEntry<?, ?, ?>> action) {
         followers = followers.andThen(action);
+    }
+
+    /** Sets the action that receives each object before the content of a peer is joined into it. It should only take a note. */
+    public void beforeJoinBy(Consumer<ObjectEntry<?, ?, ?>> action) {
+        beforeJoin = action;
+    }
+
+    /** Must be called before the content of a peer, or its absence, is joined into an object. */
+    public void beforeJoin(ObjectEntry<?, ?, ?> entry) {
+        beforeJoin.accept(entry);
     }
 
     /** Observes the changes of an object, if there is a listener for its name. */

@@ -180,6 +180,9 @@ public final class ReplicaState {
         VersionVector clockBefore =
                 isOfOne ? VersionVector.empty() : entry.clock().vector();
         add(entry);
+        if (!origin.equals(id())) {
+            objects.beforeJoin(entry);
+        }
         entry.joinContent(delta);
         entry.clock().fill(origin, event);
         entry.clock().addAll(context);

@@ -98,6 +98,7 @@ final class ScanReceiver {
             List<String> types = listed.getOrDefault(entry.name(), List.of());
             if (!types.contains(entry.type().name())) {
                 state.visibility().close(entry);
+                state.objects().beforeJoin(entry);
                 if (entry.joinAbsence(
                         types.isEmpty() ? message.seen() : message.seen().meet(message.floor()))) {
                     state.received().emptiedBy(message.seen());
