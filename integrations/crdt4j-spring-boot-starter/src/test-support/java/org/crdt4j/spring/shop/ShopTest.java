@@ -131,7 +131,7 @@ final class ShopTest {
             Space foreign = stranger.space("user/ann");
             CompletableFuture<String> reason = new CompletableFuture<>();
             foreign.sync().onStatus(status -> {
-                if (status.reason().contains("token") || foreign.set("cart").size() > 0) {
+                if (status.reason().contains("token")) {
                     reason.complete(status.reason());
                 }
             });
