@@ -21,7 +21,7 @@
       <groupId>com.esotericsoftware.kryo</groupId>
       <artifactId>kryo5</artifactId>
     </dependency>
-    <!-- For the sketches alone: whoever uses them adds it, docs/decisions/0008-sketches-need-a-library-that-is-optional.md. -->
+    <!-- For the sketches alone: whoever uses them adds it. -->
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
@@ -62,7 +62,9 @@
 
   <build>
     <plugins>
-      <!-- The laws of crdt-testkit, compiled once more into our tests: docs/decisions/0001-laws-as-a-source-folder.md. -->
+      <!-- The laws of crdt-testkit, compiled once more into our tests: the test kit depends on the core, and Maven allows no
+           cycle. So a law uses only the public API, and no test framework. The test kit's module-info.java is in src/main/module,
+           or this compiler would take our tests for a part of that module. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
