@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * is permitted in a list, in an array, as a value of a map and inside registered classes. A message never contains the name of a class.
  *
  * <p><b>Bytes</b> are deterministic: equal values have equal bytes, provided that equal application values have the same classes. The first
- * byte is the version of the format, or marks the rest as {@linkplain #compressed() compressed}; docs/wire-format.md describes the format.
+ * byte is the version of the format, or marks the rest as {@linkplain #compressed() compressed}; docs/internals/wire-format.md describes the format.
  *
  * <p><b>Input</b> may be malicious. Invalid messages are refused with a {@link CorruptDataException}, and messages beyond the {@link
  * Limits} with a {@link org.crdt4j.error.LimitExceededException}, before memory is allocated for them. A valid value of a class, constant

@@ -17,7 +17,7 @@ import org.crdt4j.replica.listen.Callbacks;
  * </ul>
  *
  * <p>Listeners are called one at a time, in the order of the changes. They may read and change objects, and should return quickly. If they do not keep up, the
- * changes of an object are merged into one, from the state that they last received to the current one; see docs/listeners.md.
+ * changes of an object are merged into one, from the state that they last received to the current one; see docs/guide/listeners.md.
  */
 public final class ListenerCalls {
 

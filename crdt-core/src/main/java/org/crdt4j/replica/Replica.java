@@ -123,7 +123,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     /* null until a message is received or made, and after trim; guarded by the lock */
     private @Nullable Protocol protocol;
 
-    /* Wires the packages below this one; docs/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
+    /* Wires the packages below this one; docs/internals/ARCHITECTURE.md has their order. Each part uses only those that are created before it. */
     Replica(ReplicaBuilder builder) {
         name = builder.name;
         InstantSource time = builder.time;
@@ -371,7 +371,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
      *
      * <p>The handles of {@code tx} see the earlier writes of the same update; other threads see them when it is complete. If the code
      * throws or a value cannot be sent, nothing changes. Peers apply the event atomically, from a push or an answer, with the exceptions in
-     * docs/sync-protocol.md. See {@link Transaction} for the cost.
+     * docs/internals/sync-protocol.md. See {@link Transaction} for the cost.
      *
      * @param changes changes objects that it gets from the transaction; it may only read the replica itself
      * @throws IllegalStateException inside an update or a query, or if the replica is closed

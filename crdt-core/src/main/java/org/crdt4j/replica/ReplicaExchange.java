@@ -123,7 +123,7 @@ public sealed interface ReplicaExchange permits Replica {
     /**
      * Calls a listener when a peer has seen the same events as this replica but has different content. This indicates a fault, such as an
      * identity that was reused after its state was lost. Both replicas are notified. One of them then reissues all that differs under new
-     * events, so that what was visible on one side is visible on both; see docs/sync-protocol.md.
+     * events, so that what was visible on one side is visible on both; see docs/internals/sync-protocol.md.
      *
      * @param listener receives the alarm; called outside of any lock; exceptions are counted and have no other effect
      */

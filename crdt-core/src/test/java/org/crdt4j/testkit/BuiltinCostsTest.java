@@ -74,7 +74,7 @@ class BuiltinCostsTest {
 
     /* An operation-based type without a row has that of its state-based twin. */
     private static List<String> rowOf(String type) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "types.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "types.md"));
         List<List<String>> rows = page.substring(page.indexOf("## Costs"), page.indexOf("## Limits"))
                 .lines()
                 .filter(line -> line.startsWith("| "))
@@ -87,7 +87,7 @@ class BuiltinCostsTest {
                 .flatMap(heading -> rows.stream()
                         .filter(row -> List.of(row.get(0).split(", ")).contains(heading)))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("the costs in docs/types.md need a row for " + type));
+                .orElseThrow(() -> new AssertionError("the costs in docs/reference/types.md need a row for " + type));
     }
 
     /* add-wins-set(parameters) is the class AddWinsSet */

@@ -9,7 +9,7 @@ final class Help {
 
         Measures this library beside plain collections (the floor) and beside other libraries (the peers), prints the
         tables, replaces the result of the task (benchmarks/results/updates.json, .md and .svg, for example), and updates
-        docs/performance.md. With --only, it replaces only those rows.
+        docs/reference/performance.md. With --only, it replaces only those rows.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)

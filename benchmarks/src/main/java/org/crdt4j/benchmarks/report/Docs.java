@@ -15,7 +15,7 @@ public final class Docs {
     /** The directory of the stored results in the repository. */
     public static final Path RESULTS = Path.of("benchmarks", "results");
 
-    private static final Path PAGE = Path.of("docs", "performance.md");
+    private static final Path PAGE = Path.of("docs", "reference", "performance.md");
 
     private final Path repository;
     private final Map<Path, String> files = new TreeMap<>();

@@ -17,7 +17,7 @@ final class PerformancePage {
     private static final String TEMPLATE = "performance.md.in";
     private static final Pattern PLACE = Pattern.compile("\\{\\{([a-z ]+)}}");
     private static final String LINK = "link ";
-    private static final String RESULTS = "../benchmarks/results/";
+    private static final String RESULTS = "../../benchmarks/results/";
     private static final String NOT_YET = "No run of this has been kept yet.\n";
 
     private final Archive archive;

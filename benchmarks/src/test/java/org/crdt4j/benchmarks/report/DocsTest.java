@@ -31,7 +31,7 @@ class DocsTest {
 
     @Test
     void docs_areWrittenOnce_andAChangeByHandIsSeen() throws IOException {
-        Files.createDirectories(folder.resolve("docs"));
+        Files.createDirectories(folder.resolve("docs/reference"));
         Files.createDirectories(folder.resolve("benchmarks/results"));
         Files.writeString(
                 folder.resolve("benchmarks/results/workloads.json"),
@@ -41,22 +41,22 @@ class DocsTest {
                 List.of(
                         Path.of("benchmarks/results/workloads.md"),
                         Path.of("benchmarks/results/workloads.svg"),
-                        Path.of("docs/performance.md")),
+                        Path.of("docs/reference/performance.md")),
                 written);
-        String page = Files.readString(folder.resolve("docs/performance.md"));
+        String page = Files.readString(folder.resolve("docs/reference/performance.md"));
         assertTrue(page.contains("JDK 17.0.15"), page);
         assertTrue(page.contains("2 shared cores & more"), page);
         assertTrue(page.contains("Commit abc1234"), page);
         assertTrue(page.contains("- W4 set: join of full states, N = 100,000: target missed"), page);
         assertFalse(page.contains("{{"), page);
         assertEquals(List.of(), new Docs(folder).write());
-        Files.writeString(folder.resolve("docs/performance.md"), page.replace("2.00x", "1.00x"));
-        assertEquals(List.of(Path.of("docs/performance.md")), new Docs(folder).stale());
+        Files.writeString(folder.resolve("docs/reference/performance.md"), page.replace("2.00x", "1.00x"));
+        assertEquals(List.of(Path.of("docs/reference/performance.md")), new Docs(folder).stale());
     }
 
     @Test
     void results_containOnlyWhatThePageLinks() throws IOException {
-        String page = Files.readString(REPOSITORY.resolve("docs/performance.md"));
+        String page = Files.readString(REPOSITORY.resolve("docs/reference/performance.md"));
         Set<String> generated = new TreeSet<>();
         for (SuiteResult result : Archive.read(REPOSITORY.resolve(Docs.RESULTS)).results()) {
             assertTrue(page.contains("/results/" + result.name() + ".md)"), result::name);

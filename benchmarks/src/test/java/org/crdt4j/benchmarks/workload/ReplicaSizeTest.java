@@ -18,7 +18,7 @@ import org.openjdk.jol.vm.VM;
 
 /**
  * The heap of a replica, which a process with spaces has for each loaded one. If a limit is exceeded, create the new part on first use; see
- * "Adding a feature to the replica" in docs/ARCHITECTURE.md.
+ * "Adding a feature to the replica" in docs/internals/ARCHITECTURE.md.
  */
 @Tag("slow")
 final class ReplicaSizeTest {

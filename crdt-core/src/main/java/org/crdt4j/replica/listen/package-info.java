@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Calls the application: listeners of objects, and sinks of pushes and alarms. docs/listeners.md says what applications can rely on.
+ * Calls the application: listeners of objects, and sinks of pushes and alarms. docs/guide/listeners.md says what applications can rely on.
  *
  * <p>A change takes this path:
  *

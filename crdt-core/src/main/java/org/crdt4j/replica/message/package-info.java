@@ -2,7 +2,7 @@
 /**
  * The messages between replicas, and their format. The journal stores the same messages.
  *
- * <p>Begin with {@code Message}, which has a record for each kind. {@code MessageFormat} writes and reads them, as docs/wire-format.md
+ * <p>Begin with {@code Message}, which has a record for each kind. {@code MessageFormat} writes and reads them, as docs/internals/wire-format.md
  * describes. {@code BatchLimits} says how much goes into one message. {@code Profile}, {@code Fingerprint} and {@code AtomicEvents}
  * are parts of messages that have logic of their own.
  *

@@ -8,7 +8,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.compat.EventsAhead;
 
 /**
- * The decisions that guarantee that nothing is lost, each a pure function. docs/sync-protocol.md explains them; the simulation breaks them
+ * The decisions that guarantee that nothing is lost, each a pure function. docs/internals/sync-protocol.md explains them; the simulation breaks them
  * one at a time to show that each is needed.
  */
 public class SyncRules {

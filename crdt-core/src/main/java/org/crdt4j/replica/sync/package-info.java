@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * The protocol as a state machine: it takes a message, changes the objects, and returns the replies. It has no I/O and no thread.
- * docs/sync-protocol.md explains why nothing is lost.
+ * docs/internals/sync-protocol.md explains why nothing is lost.
  *
  * <p>{@code Synchronizer} gives each message, except one of capabilities, to the receiver for its kind:
  *

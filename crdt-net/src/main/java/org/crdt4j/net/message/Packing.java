@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The constants of {@link LinkMessage.Pushes}, whose format docs/wire-format.md describes. A packed push leaves out what follows from the
+ * The constants of {@link LinkMessage.Pushes}, whose format docs/internals/wire-format.md describes. A packed push leaves out what follows from the
  * sender of the frame and from the previous push in it. No state outlives a frame, so a lost frame does not affect the next one.
  */
 final class Packing {

@@ -96,7 +96,7 @@ final class PackedPushesTest {
         String types = Packing.TYPES.stream()
                 .map(type -> "`" + new String(type, 1, type.length - 1, StandardCharsets.US_ASCII) + "`")
                 .collect(Collectors.joining(", "));
-        assertTrue(Files.readString(Path.of("../docs/wire-format.md")).contains(": " + types + "."), types);
+        assertTrue(Files.readString(Path.of("../docs/internals/wire-format.md")).contains(": " + types + "."), types);
     }
 
     @Test

@@ -185,7 +185,7 @@ class MetricsTest {
 
     @Test
     void page_listsAllMeters() throws IOException {
-        List<String> page = Files.readAllLines(Path.of("..", "docs", "monitoring.md"));
+        List<String> page = Files.readAllLines(Path.of("..", "docs", "operate", "monitoring.md"));
         var listed = new TreeSet<String>();
         page.stream().filter(line -> line.startsWith("| `crdt4j.")).forEach(listed::add);
         var expected = new TreeSet<String>();

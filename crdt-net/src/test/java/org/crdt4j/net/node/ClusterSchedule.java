@@ -201,7 +201,7 @@ final class ClusterSchedule {
 
     /*
      * Writes with a time far ahead are corrected by the replica that made them. If its identity is gone, the operator retires it where the writes are; see
-     * docs/production.md.
+     * docs/operate/production.md.
      */
     private void retireThoseThatNeverReturn() {
         Set<Long> present = sites.stream().map(site -> site.replica().id().id()).collect(Collectors.toSet());

@@ -23,14 +23,14 @@ import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.junit.jupiter.api.Test;
 
-/** docs/configuration.md lists every setting, with its default if that is a number. */
+/** docs/reference/configuration.md lists every setting, with its default if that is a number. */
 final class ConfigurationPageTest {
 
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
 
     /* Returns the settings and defaults of the table below a heading. */
     private static Map<String, String> rows(String heading) throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("..", "docs", "configuration.md"));
+        List<String> lines = Files.readAllLines(Path.of("..", "docs", "reference", "configuration.md"));
         Map<String, String> rows = new HashMap<>();
         int start = lines.indexOf(heading);
         for (String line : lines.subList(start + 1, lines.size())) {

@@ -30,7 +30,7 @@ final class SnippetsTest {
 
     /* Outlines of interfaces that cannot be compiled as shown. */
     private static final Set<String> SKETCHES = Set.of(
-            "docs/ARCHITECTURE.md: interface Delta<D extends Delta<D>> { D join(D other); boolean isBottom(); }");
+            "docs/internals/ARCHITECTURE.md: interface Delta<D extends Delta<D>> { D join(D other); boolean isBottom(); }");
 
     private static final List<String> SOURCE = List.of(
             "    void one() {",

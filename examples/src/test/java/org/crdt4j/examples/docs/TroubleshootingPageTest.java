@@ -11,12 +11,12 @@ import java.util.List;
 import org.crdt4j.error.CrdtException;
 import org.junit.jupiter.api.Test;
 
-/** docs/troubleshooting.md lists every typed exception. */
+/** docs/operate/troubleshooting.md lists every typed exception. */
 final class TroubleshootingPageTest {
 
     @Test
     void everyRefusal_hasARemedy() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "troubleshooting.md"));
+        String page = Files.readString(Path.of("..", "docs", "operate", "troubleshooting.md"));
         List<String> missing = Arrays.stream(CrdtException.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)
                 .filter(name -> !page.contains("| `" + name + "` |"))

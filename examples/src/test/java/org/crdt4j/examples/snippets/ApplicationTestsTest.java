@@ -15,7 +15,7 @@ import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The code of docs/application-tests.md. */
+/** The code of docs/guide/application-tests.md. */
 class ApplicationTestsTest {
 
     // snippet: sync-helper

@@ -20,7 +20,7 @@ import org.crdt4j.net.reason.RejectReason;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of README.md and docs/clustering.md that need a network. */
+/** The snippets of README.md and docs/operate/clustering.md that need a network. */
 final class GossipTest {
 
     @Test

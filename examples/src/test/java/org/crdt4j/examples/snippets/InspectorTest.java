@@ -10,7 +10,7 @@ import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippet of docs/inspector.md. */
+/** The snippet of docs/operate/inspector.md. */
 final class InspectorTest {
 
     @Test

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippet of docs/listeners.md. */
+/** The snippet of docs/guide/listeners.md. */
 final class ListenersTest {
 
     @Test

@@ -11,7 +11,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.op.CausalDelivery;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/operations.md. */
+/** The snippets of docs/guide/operations.md. */
 final class OperationsTest {
 
     @Test

@@ -20,7 +20,7 @@ import org.crdt4j.op.PureSpecification;
 import org.crdt4j.testkit.OperationLaws;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/own-types.md about operation-based types. */
+/** The snippets of docs/guide/own-types.md about operation-based types. */
 final class OwnOperationsTest {
 
     // snippet: own-operations

@@ -20,7 +20,7 @@ import org.crdt4j.testkit.SmallScope;
 import org.crdt4j.testkit.Subject;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/own-types.md and of the testkit's Javadoc: a custom type, tested with the laws and used. */
+/** The snippets of docs/guide/own-types.md and of the testkit's Javadoc: a custom type, tested with the laws and used. */
 final class OwnTypeTest {
 
     @Test

@@ -16,7 +16,7 @@ import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.Text;
 import org.junit.jupiter.api.Test;
 
-/** The binding to Swing in docs/text.md. */
+/** The binding to Swing in docs/guide/text.md. */
 final class SwingTextTest {
 
     // snippet: text-swing

@@ -19,7 +19,7 @@ import org.crdt4j.sequence.Cursor;
 import org.crdt4j.sequence.Text;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/text.md. */
+/** The snippets of docs/guide/text.md. */
 final class TextSnippetsTest {
 
     private final Replica replica = Replica.builder("eu").open();

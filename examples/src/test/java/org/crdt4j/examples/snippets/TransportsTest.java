@@ -20,7 +20,7 @@ import org.crdt4j.replica.Subscription;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of docs/transport.md. */
+/** The code of docs/operate/transport.md. */
 class TransportsTest {
 
     // snippet: exchange

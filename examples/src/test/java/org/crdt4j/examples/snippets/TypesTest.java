@@ -35,7 +35,7 @@ import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.tree.MovableTree;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/types.md. */
+/** The snippets of docs/reference/types.md. */
 final class TypesTest {
 
     @Test

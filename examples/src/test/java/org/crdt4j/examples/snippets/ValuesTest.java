@@ -13,7 +13,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/values.md. */
+/** The snippets of docs/guide/values.md. */
 final class ValuesTest {
 
     // snippet: values-register

@@ -209,7 +209,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      * copied. If this throws, the copy is incomplete; delete its topics.
      *
      * <p>With a multiple of the present number and the same {@code together}, objects of all types are copied exactly. With any other number their
-     * values are written anew, which is possible for the types that docs/kafka.md lists.
+     * values are written anew, which is possible for the types that docs/integrations/kafka.md lists.
      *
      * @param target has the name of the new topics and their shards, and the same codec and types
      * @throws KafkaObjectsException if its topics have been used, or a shard cannot be read or written

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.yaml.snakeyaml.Yaml;
 
-/** docs/spring-boot.md and docs/kubernetes.md name the properties as they are. */
+/** docs/integrations/spring-boot.md and docs/integrations/kubernetes.md name the properties as they are. */
 final class PagesTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(crdt4j\\.[\\w.-]+)` \\| (?:`([^`]*)`)?");
     private static final Pattern YAML = Pattern.compile("(?s)```yaml\\n(.*?)```");
 
     private static String page(String name) throws IOException {
-        return Files.readString(Path.of("..", "..", "docs", name));
+        return Files.readString(Path.of("..", "..", "docs", "integrations", name));
     }
 
     /* by name, with the default or an empty text */

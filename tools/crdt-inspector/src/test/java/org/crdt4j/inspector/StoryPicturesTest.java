@@ -48,8 +48,8 @@ class StoryPicturesTest {
     @Test
     void everyType_isOnThePage_andNothingElse() throws IOException {
         Set<String> types = Toys.ALL.stream().map(Toy::id).collect(Collectors.toSet());
-        Set<String> shown = Pattern.compile("\\(pictures/([a-z-]+)[.]svg\\)")
-                .matcher(Files.readString(DOCS.resolve("choosing.md")))
+        Set<String> shown = Pattern.compile("\\([.][.]/pictures/([a-z-]+)[.]svg\\)")
+                .matcher(Files.readString(DOCS.resolve("guide/choosing.md")))
                 .results()
                 .map(picture -> picture.group(1))
                 .collect(Collectors.toSet());

@@ -20,7 +20,7 @@
  *
  * <p>Each seed determines a history of several replicas on a network that loses, repeats and reorders messages. If a law does not hold, a
  * {@link org.crdt4j.testkit.LawViolation} names the law, the seed, and the shortest history found. The type is {@code HighScore} in the
- * examples; docs/own-types.md explains it, and how to use it in a replica.
+ * examples; docs/guide/own-types.md explains it, and how to use it in a replica.
  *
  * <p>Start at {@link org.crdt4j.testkit.Subject} and {@link org.crdt4j.testkit.Laws}; operation-based types use {@link
  * org.crdt4j.testkit.OperationLaws}. {@link org.crdt4j.testkit.CostLaws} checks that an operation costs what it changes.

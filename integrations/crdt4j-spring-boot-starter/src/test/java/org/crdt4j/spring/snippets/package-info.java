@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The code on docs/spring-boot.md. */
+/** The code on docs/integrations/spring-boot.md. */
 package org.crdt4j.spring.snippets;

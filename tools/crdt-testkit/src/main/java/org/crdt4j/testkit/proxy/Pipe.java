@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** One direction of a connection: one thread reads messages and applies faults, another one writes them when they are due. */
 final class Pipe {
 
-    /* The header of a frame, see docs/gossip.md: magic (2), version (1), type (1), length of the payload (4), checksum (4). */
+    /* The header of a frame, see docs/internals/gossip.md: magic (2), version (1), type (1), length of the payload (4), checksum (4). */
     private static final short MAGIC = (short) 0xC4D4;
 
     private static final int HEADER = 12;
