@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.command;
 
-import com.google.gson.JsonArray;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +9,16 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Archive;
 import org.crdt4j.benchmarks.report.Docs;
+import org.crdt4j.benchmarks.report.PerformancePage;
+import org.crdt4j.benchmarks.report.PerformancePage.Cell;
 import org.crdt4j.benchmarks.report.Regression;
 import org.crdt4j.benchmarks.report.Results;
 import org.crdt4j.benchmarks.report.Run;
@@ -75,6 +78,7 @@ public final class BenchCommand {
                 docs();
                 yield EXIT_DONE;
             }
+            case PAGE -> page(request);
             case CHECK -> check(request);
             case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, NETWORK -> measure(request);
             case SPACES -> {
@@ -88,73 +92,121 @@ public final class BenchCommand {
         List<Path> written = new Docs(repository).write();
         written.forEach(file -> out.println("written: " + file));
         if (written.isEmpty()) {
-            out.println("pages and pictures are those of the kept results already");
+            out.println("the page and the reports are up to date");
         }
     }
 
     private int measure(Request request) throws BenchException, IOException {
-        Path folder = request.out().orElse(repository.resolve(Docs.RESULTS));
         Run run = run(request, Plan.of(request));
         out.println();
         out.print(RunPages.text(run));
         out.println();
-        if (request.mode() != Request.Mode.SMOKE || request.out().isPresent()) {
-            keep(run, folder);
-        }
-        if (request.out().isEmpty() && request.mode() != Request.Mode.SMOKE) {
-            docs();
-        }
+        keep(request, run);
         run.failed().forEach(failure -> err.println("crdt bench: no figure for " + failure));
         return run.failed().isEmpty() ? EXIT_DONE : EXIT_FAILED;
     }
 
-    private Run run(Request request, Plan plan) throws BenchException {
+    private int page(Request request) throws BenchException, IOException {
+        PerformancePage page = PerformancePage.read();
+        boolean isSmoke = request.mode() == Request.Mode.SMOKE;
         String commit = Checkout.commit(repository);
+        List<String> incomplete = new ArrayList<>();
+        for (PagePart part : Stream.of(PagePart.values()).filter(request::wants).toList()) {
+            err.println("part " + part.title());
+            try {
+                if (part == PagePart.SPACES && !isSmoke) {
+                    Postgres.check(request.jdbc());
+                }
+                List<Probe> probes = isSmoke ? List.of() : part.probes();
+                Run run = run(request, part.title(), commit, part.steps(page, isSmoke), probes);
+                if (!run.results().figures().isEmpty()) {
+                    keep(request, run);
+                }
+                List<Cell> missing = part.cells(page).stream()
+                        .filter(cell -> !isSmoke || cell.measure().isTimed())
+                        .filter(cell -> cell.in(run.results()).isEmpty())
+                        .toList();
+                if (!missing.isEmpty()) {
+                    throw new IOException("no figure for " + missing);
+                }
+            } catch (IOException e) {
+                err.println("crdt bench: " + e.getMessage());
+                incomplete.add(part.title());
+            }
+        }
+        if (!incomplete.isEmpty()) {
+            throw BenchException.failure(
+                    "some parts are incomplete; repeat them with --page --only " + String.join(",", incomplete));
+        }
+        return EXIT_DONE;
+    }
+
+    private Run run(Request request, Plan plan) throws BenchException {
+        String only = request.only().orElse("").toLowerCase(Locale.ROOT);
+        return run(request, only, Checkout.commit(repository), plan.steps(), plan.probes());
+    }
+
+    private Run run(Request request, String only, String commit, List<Step> steps, List<Probe> probes)
+            throws BenchException {
         String jdk =
                 request.jdk().isPresent() ? Checkout.version(request.jdk().get()) : System.getProperty("java.version");
         err.printf(
                 "%d measurements and %d counts on JDK %s, about %s on an idle machine%n",
-                plan.steps().size(), plan.probes().size(), jdk, Durations.text(plan.seconds()));
+                steps.size(), probes.size(), jdk, Durations.text(Plan.seconds(steps, probes)));
         Session session = new Session(request.jdk(), err);
-        session.run(plan.steps());
-        for (Probe probe : plan.probes()) {
+        session.run(steps);
+        for (Probe probe : probes) {
             session.probe(probe, Map.of(Postgres.URL_VARIABLE, request.jdbc().orElse("")));
         }
         err.printf("done in %s%n", Durations.text(session.seconds()));
-        return run(request, commit, jdk, session.entries(), session.failed());
-    }
-
-    private static Run run(Request request, String commit, String jdk, JsonArray entries, List<String> failed) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
         return new Run(
                 request.task().kind(),
                 request.task() == Request.Task.CHECK
                         ? "check"
                         : request.mode().name().toLowerCase(Locale.ROOT),
-                request.only().orElse("").toLowerCase(Locale.ROOT),
+                only,
                 commit,
                 now.toString(),
                 request.machine().orElseGet(Checkout::machine),
                 jdk,
-                List.copyOf(failed),
-                new Results(entries));
+                List.copyOf(session.failed()),
+                new Results(session.entries()));
     }
 
-    private void keep(Run run, Path folder) throws IOException {
+    /** Only what the page and {@code --check} need goes under version control. */
+    private void keep(Request request, Run run) throws IOException {
+        if (request.mode() == Request.Mode.SMOKE && request.out().isEmpty()) {
+            return;
+        }
+        boolean isPage = run.kind() == Section.Kind.PAGE;
+        boolean isVersioned = request.out().isEmpty() && (isPage || run.kind() == Section.Kind.WORKLOADS);
+        Path folder = request.out().orElse(repository.resolve(isVersioned ? Docs.RESULTS : Docs.REPORTS));
         Files.createDirectories(folder);
         Path stored = folder.resolve(run.name() + ".json");
         SuiteResult result = Files.exists(stored) ? SuiteResult.read(stored).updatedBy(run) : SuiteResult.of(run);
-        for (Map.Entry<String, String> file : RunPages.files(result).entrySet()) {
-            Path path = folder.resolve(file.getKey());
-            Files.writeString(path, file.getValue());
-            out.println("written: " + path);
+        if (isVersioned) {
+            write(stored, result.json());
+            docs();
+        } else if (isPage) {
+            write(stored, result.json());
+            write(folder.resolve(run.name() + ".md"), PerformancePage.read().render(result));
+        } else {
+            for (Map.Entry<String, String> file : RunPages.files(result).entrySet()) {
+                write(folder.resolve(file.getKey()), file.getValue());
+            }
         }
+    }
+
+    private void write(Path file, String content) throws IOException {
+        Files.writeString(file, content);
+        out.println("written: " + file);
     }
 
     private int check(Request request) throws BenchException, IOException {
         Run now = run(request, Plan.of(request));
         Optional<SuiteResult> before =
-                Archive.read(repository.resolve(Docs.RESULTS)).find(Section.WORKLOADS, now.jdkRelease());
+                Archive.read(repository.resolve(Docs.RESULTS)).find(Section.Kind.WORKLOADS, now.jdkRelease());
         if (before.isEmpty()) {
             throw BenchException.failure("no result on JDK " + now.jdkRelease() + " is kept to compare with");
         }

@@ -8,10 +8,12 @@ final class Help {
         usage: crdt bench [TASK] [--quick | --smoke] [OPTIONS]
 
         Measures this library beside plain collections (the floor) and beside other libraries (the peers), prints the
-        tables, replaces the result of the task (benchmarks/results/updates.json, .md and .svg, for example), and updates
-        docs/reference/performance.md. With --only, it replaces only those rows.
+        tables, and replaces the result of the task; with --only, just those rows. The results of --page and of the
+        workloads go to benchmarks/results; all others, and reports with pictures, to benchmarks/target/results.
 
         Tasks (without one: the workloads W1 to W9, moves in a tree, texts)
+          --page           measures and rewrites the page on performance, in under seven minutes; its parts for --only:
+                           updates, objects, nodes, libraries, cache, spaces
           --curves         cost by elements (1,000 to 10,000,000), replicas (3 to 10,000), bytes of a value (1 to 64 KiB)
           --worst          worst cases beside benign ones of the same size
           --replica        a replica of 1,000 to 1,000,000 objects (W10), and durable storage; seven minutes
@@ -22,7 +24,7 @@ final class Help {
                            a million spaces in 256 MB of heap instead, in a few minutes
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise
-          --docs           measures nothing; updates all pages and pictures from the stored results
+          --docs           measures nothing; generates the page and the reports from the stored results
           --help           this text
 
         Length
@@ -34,9 +36,9 @@ final class Help {
         Options
           --only NAMES     workloads (W3, W3m, W6, W9, tree, text) or sections (workloads, elements, worst, ...), separated by commas
           --jdk DIR        the JDK to measure; default: the one that runs this command
-          --jdbc URL       your PostgreSQL for --spaces, in a schema that is created and dropped
+          --jdbc URL       your PostgreSQL for --spaces or --page, in a schema that is created and dropped
           --machine TEXT   description of the machine in the results; default: cores, memory, system
-          --out DIR        where to write; default: benchmarks/results
+          --out DIR        where to write instead; the page of the repository stays as it is
 
         Do not use the machine during a run. Progress is printed to standard error, tables to standard output.
         Exit code: 0 done, 1 failed or slower than before, 2 wrong usage.

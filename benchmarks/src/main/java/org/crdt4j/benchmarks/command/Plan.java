@@ -66,6 +66,10 @@ final class Plan {
 
     /** Returns the estimated time; it is longer if a single invocation exceeds the length of an iteration. */
     double seconds() {
+        return seconds(steps, probes);
+    }
+
+    static double seconds(List<Step> steps, List<Probe> probes) {
         return steps.stream().mapToDouble(Step::seconds).sum()
                 + probes.stream().mapToDouble(Probe::seconds).sum();
     }
@@ -89,6 +93,7 @@ final class Plan {
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
             case UPDATES -> steps.addAll(ManyObjects.updates(measure, request.mode(), efforts));
             case CHANGES -> changes(measure);
+            case CACHE -> throw new IllegalStateException("the cache is measured as a part of the page");
             case STORAGE -> throw new IllegalStateException("storage is measured by a probe");
         }
     }

@@ -2,6 +2,7 @@
 package org.crdt4j.benchmarks.command;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
@@ -52,6 +53,17 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);
+    }
+
+    /** Returns this probe with another estimate. */
+    Probe taking(double newSeconds) {
+        return new Probe(title, main, arguments, newSeconds, heapMiB);
+    }
+
+    /** Returns this probe with the last argument {@code brief}, which limits it to what the page on performance needs. */
+    Probe briefly(double newSeconds) {
+        List<String> all = Stream.concat(arguments.stream(), Stream.of("brief")).toList();
+        return new Probe(title, main, all, newSeconds, heapMiB);
     }
 
     /** Some workloads of spaces. */

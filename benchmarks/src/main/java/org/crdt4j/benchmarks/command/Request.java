@@ -38,6 +38,8 @@ record Request(
 
     /** The tasks of the command. */
     enum Task {
+        /** The figures of the page on performance. */
+        PAGE,
         /** The table of workloads. */
         WORKLOADS,
         /** Cost by size. */
@@ -54,7 +56,7 @@ record Request(
         NETWORK,
         /** Spaces on PostgreSQL. */
         SPACES,
-        /** Updates the pages and pictures of the stored results. */
+        /** Generates the page and the reports from the stored results. */
         DOCS,
         /** Compares with the stored result. */
         CHECK,
@@ -64,6 +66,7 @@ record Request(
         /** Returns the kind of run for this task. */
         Section.Kind kind() {
             return switch (this) {
+                case PAGE -> Section.Kind.PAGE;
                 case CURVES -> Section.Kind.CURVES;
                 case WORST -> Section.Kind.WORST;
                 case REPLICA -> Section.Kind.REPLICA;
@@ -86,17 +89,9 @@ record Request(
         SMOKE
     }
 
-    private static final Map<String, Task> TASKS = Map.of(
-            "--curves", Task.CURVES,
-            "--worst", Task.WORST,
-            "--replica", Task.REPLICA,
-            "--updates", Task.UPDATES,
-            "--changes", Task.CHANGES,
-            "--network", Task.NETWORK,
-            "--spaces", Task.SPACES,
-            "--docs", Task.DOCS,
-            "--check", Task.CHECK,
-            "--help", Task.HELP);
+    private static final Map<String, Task> TASKS = Arrays.stream(Task.values())
+            .filter(task -> task != Task.WORKLOADS)
+            .collect(Collectors.toUnmodifiableMap(task -> "--" + task.name().toLowerCase(Locale.ROOT), task -> task));
     private static final Map<String, Mode> MODES = Map.of("--quick", Mode.QUICK, "--smoke", Mode.SMOKE);
     private static final Set<String> VALUED = Set.of("--only", "--jdk", "--machine", "--out", "--jdbc");
 
@@ -157,8 +152,11 @@ record Request(
             throw BenchException.usage(
                     "--" + task.name().toLowerCase(Locale.ROOT) + " cannot be combined with --quick or --smoke");
         }
-        if (jdbc.isPresent() && task != Task.SPACES) {
-            throw BenchException.usage("--jdbc needs --spaces");
+        if (task == Task.PAGE && mode == Mode.QUICK) {
+            throw BenchException.usage("--page cannot be combined with --quick");
+        }
+        if (jdbc.isPresent() && task != Task.SPACES && task != Task.PAGE) {
+            throw BenchException.usage("--jdbc needs --spaces or --page");
         }
         return this;
     }
@@ -169,6 +167,9 @@ record Request(
 
     /** Returns the values that {@code --only} accepts for this task, in lower case. */
     private Set<String> selectable() {
+        if (task == Task.PAGE) {
+            return Arrays.stream(PagePart.values()).map(PagePart::title).collect(Collectors.toCollection(TreeSet::new));
+        }
         return Arrays.stream(Measure.values())
                 .filter(measure -> measure.section().kind() == task.kind())
                 .flatMap(
@@ -180,6 +181,11 @@ record Request(
     /** Returns whether {@code --only} names the workload of a measure. */
     boolean names(Measure measure) {
         return selected().stream().anyMatch(measure.workload()::equalsIgnoreCase);
+    }
+
+    /** Returns whether a part of the page was requested. */
+    boolean wants(PagePart part) {
+        return only.isEmpty() || selected().stream().anyMatch(part.title()::equalsIgnoreCase);
     }
 
     /** Returns whether a measure was requested. */

@@ -67,7 +67,7 @@ final class Session {
 
     /** Runs all steps. One that throws an exception is recorded, and the others continue. */
     void run(List<Step> steps) throws BenchException {
-        if (steps.stream().allMatch(step -> step.effort().forks() == 0)) {
+        if (!steps.isEmpty() && steps.stream().allMatch(step -> step.effort().forks() == 0)) {
             // No times are measured, so other benchmarks on the machine do not matter.
             System.setProperty("jmh.ignoreLock", "true");
         }

@@ -14,14 +14,19 @@ public final class ClusterProbe {
 
     private static final int[] NODES = {3, 8};
     private static final ClusterMeter.Extent EXTENT = new ClusterMeter.Extent(20_000, 500, 15, 20);
+    private static final ClusterMeter.Extent BRIEF = new ClusterMeter.Extent(15_000, 150, 5, 6);
 
     private ClusterProbe() {}
 
-    /** Runs the program. Argument: the file to write. */
+    /** Runs the program. Arguments: the file to write, and optionally {@code brief} for the smallest cluster only. */
     public static void main(String[] arguments) throws IOException {
         JsonArray entries = new JsonArray();
-        for (int nodes : NODES) {
-            measure(entries, nodes, EXTENT);
+        if (arguments.length > 1) {
+            measure(entries, NODES[0], BRIEF);
+        } else {
+            for (int nodes : NODES) {
+                measure(entries, nodes, EXTENT);
+            }
         }
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
         // JGroups leaves threads running.

@@ -21,9 +21,11 @@ public final class PairProbe {
 
     private PairProbe() {}
 
-    /** Runs the program. Argument: the file to write. */
+    /** Runs the program. Arguments: the file to write, and optionally {@code brief}. */
     public static void main(String[] arguments) throws IOException {
-        JsonArray entries = measure(ROUNDS, UPDATES, UPDATES_A_SECOND * SECONDS);
+        JsonArray entries = arguments.length > 1
+                ? measure(1, UPDATES / 2, UPDATES_A_SECOND)
+                : measure(ROUNDS, UPDATES, UPDATES_A_SECOND * SECONDS);
         Files.writeString(Path.of(arguments[0]), new Gson().toJson(entries));
     }
 

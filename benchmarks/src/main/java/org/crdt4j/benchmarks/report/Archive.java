@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,9 +15,7 @@ public final class Archive {
     private final List<SuiteResult> results;
 
     Archive(List<SuiteResult> results) {
-        this.results = results.stream()
-                .sorted(Comparator.comparingInt(result -> Integer.parseInt(result.jdkRelease())))
-                .toList();
+        this.results = List.copyOf(results);
     }
 
     /**
@@ -44,18 +41,11 @@ public final class Archive {
         return results;
     }
 
-    /** {@return the result on a JDK release that has figures of a section} */
-    public Optional<SuiteResult> find(Section section, String jdk) {
-        return onEachJdk(section).stream()
-                .filter(result -> result.jdkRelease().equals(jdk))
-                .findFirst();
-    }
-
-    /** Returns the results that have figures of a section, in ascending order of JDK releases. Smoke runs do not count. */
-    List<SuiteResult> onEachJdk(Section section) {
+    /** {@return the result of a suite on a JDK release} Smoke runs do not count. */
+    public Optional<SuiteResult> find(Section.Kind suite, String jdk) {
         return results.stream()
+                .filter(result -> result.kind() == suite && result.jdkRelease().equals(jdk))
                 .filter(result -> result.runs().stream().noneMatch(Run::isSmoke))
-                .filter(result -> !result.results().figures(section).isEmpty())
-                .toList();
+                .findFirst();
     }
 }

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All files generated from the stored results: the page and pictures of each, and the page on performance. */
+/** The files generated from the stored results: the page on performance, and a report with pictures for each other suite. */
 public final class Docs {
 
-    /** The directory of the stored results in the repository. */
+    /** The directory of the results that are under version control. */
     public static final Path RESULTS = Path.of("benchmarks", "results");
 
-    private static final Path PAGE = Path.of("docs", "reference", "performance.md");
+    /** The directory of all other results, and of reports and pictures. */
+    public static final Path REPORTS = Path.of("benchmarks", "target", "results");
+
+    static final Path PAGE = Path.of("docs", "reference", "performance.md");
 
     private final Path repository;
     private final Map<Path, String> files = new TreeMap<>();
@@ -27,15 +30,17 @@ public final class Docs {
      */
     public Docs(Path repository) throws IOException {
         this.repository = repository;
-        Archive archive = Archive.read(repository.resolve(RESULTS));
-        for (SuiteResult result : archive.results()) {
-            RunPages.files(result).forEach((name, content) -> files.put(RESULTS.resolve(name), content));
+        for (SuiteResult result : Archive.read(repository.resolve(RESULTS)).results()) {
+            if (result.kind() == Section.Kind.PAGE) {
+                files.put(PAGE, PerformancePage.read().render(result));
+            } else {
+                RunPages.files(result).forEach((name, content) -> files.put(REPORTS.resolve(name), content));
+            }
         }
-        files.put(PAGE, PerformancePage.render(archive));
     }
 
     /** Returns the files that are missing or differ, relative to the root. */
-    public List<Path> stale() throws IOException {
+    List<Path> stale() throws IOException {
         List<Path> stale = new ArrayList<>();
         for (Map.Entry<Path, String> file : files.entrySet()) {
             Path path = repository.resolve(file.getKey());
@@ -50,7 +55,9 @@ public final class Docs {
     public List<Path> write() throws IOException {
         List<Path> stale = stale();
         for (Path file : stale) {
-            Files.writeString(repository.resolve(file), files.get(file));
+            Path path = repository.resolve(file);
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, files.get(file));
         }
         return stale;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.report;
 
+import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
@@ -24,7 +25,7 @@ import java.util.Optional;
 
 /**
  * The rows of the report, in order: the number of the workload, a short description, and the name in the results (the class and method of a
- * benchmark, or the name of a size). The descriptions are part of the documentation.
+ * benchmark, or the name of a size).
  */
 public enum Measure {
     COUNTER_INCREMENT(WORKLOADS, "W1", "counter: one increment", "W1CounterIncrement.increment", Target.absolute(5)),
@@ -242,6 +243,9 @@ public enum Measure {
     SPACES_MILLION(SPACES, "million", "loading and writing one of N new spaces, in 256 MB", "spaces-million"),
     SPACES_MILLION_HEAP(
             SPACES, "million", "live heap after N spaces", "spaces-million-heap", Target.absolute(256 << 20)),
+
+    CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
+    CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),
 
     SIMULATED_MEDIAN(SIMULATED, "cluster", "a change is everywhere, median", "simulated-median"),
     SIMULATED_WORST(SIMULATED, "cluster", "a change is everywhere, slowest", "simulated-worst"),

@@ -2,120 +2,128 @@
 package org.crdt4j.benchmarks.report;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.crdt4j.benchmarks.report.Figure.Unit;
 
-/** Generates the page on performance: a handwritten template with tables and missed targets from the stored results. */
-final class PerformancePage {
+/**
+ * The page on performance: a template whose cells name the figures, and so also decide what is measured for it.
+ *
+ * <p>A cell is {@code {{MEASURE CONTENDER SIZE}}}. The contender defaults to {@code OURS} and the size to 0; a final {@code /s} turns a time
+ * into a rate. {@code {{origin}}} stands for the machine, the JDK, the commit and the date.
+ */
+public final class PerformancePage {
 
     private static final String TEMPLATE = "performance.md.in";
-    private static final Pattern PLACE = Pattern.compile("\\{\\{([a-z ]+)}}");
-    private static final String LINK = "link ";
-    private static final String RESULTS = "../../benchmarks/results/";
-    private static final String NOT_YET = "No run of this has been kept yet.\n";
+    private static final String ORIGIN = "{{origin}}";
+    private static final Pattern PLACE = Pattern.compile("\\{\\{(.*?)}}");
+    private static final Pattern CELL = Pattern.compile("(\\w+)(?: ([A-Z]\\w*))?(?: (\\d+))?( /s)?");
+    private static final MathContext PRECISION = new MathContext(2);
 
-    private final Archive archive;
+    /**
+     * A figure that the page shows.
+     *
+     * @param measure what is measured
+     * @param contender the name of the contender in the benchmarks
+     * @param size the size; 0 if the measure has none
+     * @param isRate whether a time is shown as operations per second
+     */
+    public record Cell(Measure measure, String contender, int size, boolean isRate) {
 
-    private PerformancePage(Archive archive) {
-        this.archive = archive;
-    }
-
-    /** Generates the page. */
-    static String render(Archive archive) throws IOException {
-        try (var in = PerformancePage.class.getResourceAsStream(TEMPLATE)) {
-            if (in == null) {
-                throw new IllegalStateException("no " + TEMPLATE + " beside " + PerformancePage.class);
+        private static Cell parse(MatchResult place) {
+            Matcher parts = CELL.matcher(place.group(1));
+            if (!parts.matches()) {
+                throw new IllegalArgumentException("the template has " + place.group() + ", which is no cell");
             }
-            return render(new String(in.readAllBytes(), StandardCharsets.UTF_8), archive);
+            return new Cell(
+                    Measure.valueOf(parts.group(1)),
+                    Objects.requireNonNullElse(parts.group(2), Comparison.OURS),
+                    Integer.parseInt(Objects.requireNonNullElse(parts.group(3), "0")),
+                    parts.group(4) != null);
+        }
+
+        /** {@return its figure among some results} */
+        public Optional<Figure> in(Results results) {
+            return results.figures().stream()
+                    .filter(figure -> figure.measure() == measure && figure.size() == size)
+                    .filter(figure -> figure.contender().equals(contender))
+                    .findFirst();
         }
     }
 
-    /** Fills the placeholders of a template. */
-    static String render(String template, Archive archive) {
-        PerformancePage page = new PerformancePage(archive);
-        return PLACE.matcher(template)
-                .replaceAll(place ->
-                        Matcher.quoteReplacement(page.fill(place.group(1)).stripTrailing()));
+    private final String template;
+
+    PerformancePage(String template) {
+        this.template = template;
     }
 
-    private String fill(String place) {
-        if (place.startsWith(LINK)) {
-            return links(Section.valueOf(place.substring(LINK.length()).toUpperCase(Locale.ROOT)));
+    /** {@return the page of the repository} */
+    public static PerformancePage read() throws IOException {
+        try (InputStream in = Objects.requireNonNull(PerformancePage.class.getResourceAsStream(TEMPLATE), TEMPLATE)) {
+            return new PerformancePage(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
-        return switch (place) {
-            case "workloads" ->
-                shown(Section.WORKLOADS).map(PerformancePage::workloads).orElse(NOT_YET);
-            case "behind" ->
-                shown(Section.WORKLOADS).map(PerformancePage::behind).orElse(NOT_YET);
-            case "delivery" -> table(Section.DELIVERY, OwnTables::delivery);
-            case "objects" -> figures(Section.OBJECTS);
-            case "updates" -> figures(Section.UPDATES);
-            case "changes" -> table(Section.CHANGES, OwnTables::changes);
-            case "storage" -> figures(Section.STORAGE);
-            case "pair" -> table(Section.PAIR, NetworkTables::pair);
-            case "cluster" -> table(Section.CLUSTER, NetworkTables::cluster);
-            case "simulated" -> figures(Section.SIMULATED);
-            case "spaces" ->
-                table(Section.SPACES, results -> RunPages.spaces(results).targets());
-            case "networkbehind" ->
-                shown(Section.CLUSTER).map(PerformancePage::behind).orElse(NOT_YET);
-            default -> throw new IllegalArgumentException("the template asks for {{" + place + "}}, which is unknown");
-        };
     }
 
-    /** Links to the pages of a section, one for each JDK. */
-    private String links(Section section) {
-        List<String> links = new ArrayList<>();
-        for (SuiteResult result : archive.onEachJdk(section)) {
-            links.add("[JDK " + result.jdkRelease() + ", " + result.dates() + "](" + RESULTS + result.name() + ".md)");
-        }
-        return links.isEmpty() ? "not measured yet" : String.join(" and ", links);
-    }
-
-    private static String workloads(SuiteResult result) {
-        return new Table(RunPages.workloads(result)).summary().markdown()
-                + sources(result, Section.WORKLOADS)
-                + (result.failed().isEmpty() ? "" : "\nWithout a figure:\n\n" + RunPages.list(result.failed()));
-    }
-
-    /** Formats machine, JDK and commit of each run with figures of a section, with a link to the settings and all figures. */
-    private static String sources(SuiteResult result, Section section) {
-        List<Run> runs = result.runs().stream()
-                .map(run -> run.keeping(measure -> measure.section() == section))
-                .filter(run -> !run.results().figures().isEmpty())
+    /** {@return the cells, in the order of the page} */
+    public List<Cell> cells() {
+        return PLACE.matcher(template.replace(ORIGIN, ""))
+                .results()
+                .map(Cell::parse)
                 .toList();
-        StringBuilder text = new StringBuilder();
-        for (Run run : runs) {
-            text.append("\n" + (runs.size() == 1 ? "" : run.rows()) + "Machine: " + run.machine() + ". JDK " + run.jdk()
-                    + ". Commit " + run.commit() + ", " + run.date() + ", " + run.mode()
-                    + " run ([settings and all figures](" + RESULTS + result.name() + ".md)).\n");
+    }
+
+    /** {@return the page with the figures of a result} */
+    public String render(SuiteResult result) {
+        return PLACE.matcher(template)
+                .replaceAll(place -> Matcher.quoteReplacement(
+                        place.group().equals(ORIGIN) ? result.source() : text(Cell.parse(place), result.results())));
+    }
+
+    private static String text(Cell cell, Results results) {
+        return cell.in(results)
+                .map(figure -> {
+                    String text = cell.isRate
+                            ? rounded(1e9 / figure.value(), Unit.COUNT)
+                            : rounded(figure.value(), figure.unit());
+                    return beatsOurs(figure, results) ? "**" + text + "**" : text;
+                })
+                .orElse("not measured");
+    }
+
+    /* Plain code does less work, so it is no rival. All counts on the page are rates. */
+    private static boolean beatsOurs(Figure figure, Results results) {
+        return !figure.contender().equals(Comparison.FLOOR)
+                && new Cell(figure.measure(), Comparison.OURS, figure.size(), false)
+                        .in(results)
+                        .filter(ours -> figure.unit() == Unit.COUNT
+                                ? figure.value() > ours.value()
+                                : figure.value() < ours.value())
+                        .isPresent();
+    }
+
+    /* A short run is not good for more than two digits. */
+    private static String rounded(double exact, Unit unit) {
+        BigDecimal value = BigDecimal.valueOf(exact).round(PRECISION);
+        List<String> units = switch (unit) {
+            case NANOSECONDS -> List.of(" ns", " µs", " ms", " s");
+            case BYTES -> List.of(" B", " kB", " MB", " GB");
+            case COUNT -> List.of("");
+        };
+        int power = 0;
+        for (; value.doubleValue() >= 1_000 && power < units.size() - 1; power++) {
+            value = value.movePointLeft(3);
         }
-        return text.toString();
-    }
-
-    private static String behind(SuiteResult result) {
-        List<String> lines = RunPages.behind(result);
-        return lines.isEmpty() ? "Nowhere in this run.\n" : RunPages.list(lines);
-    }
-
-    private String figures(Section section) {
-        return table(section, results -> RunPages.figures(results, section));
-    }
-
-    private String table(Section section, Function<Results, Grid> maker) {
-        return shown(section)
-                .map(result -> maker.apply(result.results()).markdown() + sources(result, section))
-                .orElse(NOT_YET);
-    }
-
-    /** Returns the result on the oldest JDK: the page shows one JDK, and links to the others. */
-    private Optional<SuiteResult> shown(Section section) {
-        return archive.onEachJdk(section).stream().findFirst();
+        return (value.doubleValue() >= 1_000
+                        ? Quantity.count(value.longValue())
+                        : value.stripTrailingZeros().toPlainString())
+                + units.get(power);
     }
 }

@@ -38,10 +38,10 @@ public record Run(
 
     private static final String USUAL_JDK = "17";
 
-    /** Returns the name of its result's files without extension: the suite, and the JDK if that is not the usual one. */
+    /** Returns the name of its result's files without extension: the suite, and the JDK if that is not the usual one. There is only one page. */
     public String name() {
         return kind.name().toLowerCase(Locale.ROOT)
-                + (jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease())
+                + (kind == Section.Kind.PAGE || jdkRelease().equals(USUAL_JDK) ? "" : "-jdk" + jdkRelease())
                 + (isSmoke() ? "-smoke" : "");
     }
 

@@ -103,7 +103,7 @@ public final class RunPages {
                 .toList();
     }
 
-    static Grid figures(Results results, Section section) {
+    private static Grid figures(Results results, Section section) {
         return new Table(new Comparison(results.figures(section))).figures();
     }
 
@@ -146,11 +146,11 @@ public final class RunPages {
                 .collect(Collectors.joining("\n"));
     }
 
-    static String markdown(Grid grid) {
+    private static String markdown(Grid grid) {
         return grid.isEmpty() ? "" : grid.markdown();
     }
 
-    static String list(List<String> lines) {
+    private static String list(List<String> lines) {
         StringBuilder text = new StringBuilder();
         lines.forEach(line -> text.append("- ").append(line).append('\n'));
         return text.toString();

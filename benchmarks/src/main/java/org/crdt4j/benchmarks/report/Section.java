@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.report;
 
-/** The sections of the page, each with the kind of run that measures it. */
+/** The sections of the reports, each with the kind of run that measures it. */
 public enum Section {
     /** W1 to W8. */
     WORKLOADS(Kind.WORKLOADS, "Times the floor"),
@@ -35,6 +35,8 @@ public enum Section {
     CLUSTER(Kind.NETWORK, "Clusters on loopback sockets"),
     /** Spaces in a database. */
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
+    /** The cache of the Spring Boot starter. */
+    CACHE(Kind.PAGE, "A cache hit"),
     /** An increasing number of nodes, on virtual time. */
     SIMULATED(Kind.SIMULATED, "A simulated cluster of N nodes");
 
@@ -58,6 +60,8 @@ public enum Section {
 
     /** The suites; each has its own file. */
     public enum Kind {
+        /** The page on performance, which also has figures of the other suites. */
+        PAGE,
         /** The table of workloads, with peers. */
         WORKLOADS,
         /** Cost by size. */

@@ -96,6 +96,10 @@ public final class SuiteResult {
         return runs.get(0).name();
     }
 
+    Section.Kind kind() {
+        return runs.get(0).kind();
+    }
+
     String jdkRelease() {
         return runs.get(0).jdkRelease();
     }
@@ -104,22 +108,20 @@ public final class SuiteResult {
         return runs.stream().flatMap(run -> run.failed().stream()).toList();
     }
 
-    String dates() {
-        return distinct(Run::date);
-    }
-
-    String commits() {
-        return distinct(Run::commit);
-    }
-
     /** Formats the origin of the figures in one line. */
     String origin() {
-        return dates() + ", commit " + commits() + ", " + distinct(Run::machine) + ", "
+        return distinct(Run::date) + ", commit " + distinct(Run::commit) + ", " + distinct(Run::machine) + ", "
                 + distinct(Run::virtualMachines);
     }
 
+    /** Formats the origin for the page on performance. */
+    String source() {
+        return distinct(Run::machine) + "; JDK " + distinct(Run::jdk) + "; commit " + distinct(Run::commit) + "; "
+                + distinct(Run::date);
+    }
+
     /** Formats the result for {@link #read}. */
-    String json() {
+    public String json() {
         return runs.stream().map(run -> run.json().strip()).collect(Collectors.joining(",\n", "[", "]\n"));
     }
 

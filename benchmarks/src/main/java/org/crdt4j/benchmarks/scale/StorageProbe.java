@@ -27,22 +27,25 @@ import org.crdt4j.replica.Storage;
 public final class StorageProbe {
 
     private static final int[] THREADS = {1, 8, 32};
-    private static final long MEASURED = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final int[] BRIEF_THREADS = {1, 32};
     private static final String IN_MEMORY = "IN_MEMORY";
 
     private final JsonArray entries = new JsonArray();
     private final Path directory;
+    private final long measured;
 
-    private StorageProbe(Path directory) {
+    private StorageProbe(Path directory, boolean isBrief) {
         this.directory = directory;
+        measured = TimeUnit.MILLISECONDS.toNanos(isBrief ? 700 : 1_500);
     }
 
-    /** Runs the program. Arguments: the file to write, the number of objects. */
+    /** Runs the program. Arguments: the file to write, the number of objects, and optionally {@code brief}. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Files.createTempDirectory("crdt-bench");
         try {
-            StorageProbe probe = new StorageProbe(directory);
-            probe.groupCommit();
+            boolean isBrief = arguments.length > 2;
+            StorageProbe probe = new StorageProbe(directory, isBrief);
+            probe.groupCommit(isBrief ? BRIEF_THREADS : THREADS);
             probe.large(Integer.parseInt(arguments[1]));
             Files.writeString(Path.of(arguments[0]), new Gson().toJson(probe.entries));
         } finally {
@@ -107,8 +110,8 @@ public final class StorageProbe {
         add(Results.time(Measure.STORED_PAUSE, size, durability, longest));
     }
 
-    private void groupCommit() throws IOException {
-        for (int threads : THREADS) {
+    private void groupCommit(int[] threadCounts) throws IOException {
+        for (int threads : threadCounts) {
             groupCommit(threads, IN_MEMORY, Storage.none());
             for (Durability durability : Durability.values()) {
                 Path place = directory.resolve(durability + "-" + threads);
@@ -125,7 +128,7 @@ public final class StorageProbe {
     }
 
     /* Returns the number of completed updates per second. */
-    private static long run(Replica replica, int threads) {
+    private long run(Replica replica, int threads) {
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         long start = System.nanoTime();
         List<CompletableFuture<Long>> counts = new ArrayList<>();
@@ -139,9 +142,9 @@ public final class StorageProbe {
         return Math.round(all * 1e9 / nanoseconds);
     }
 
-    private static long increments(ReplicatedCounter counter, long start) {
+    private long increments(ReplicatedCounter counter, long start) {
         long count = 0;
-        while (System.nanoTime() - start < MEASURED) {
+        while (System.nanoTime() - start < measured) {
             counter.increment();
             count++;
         }

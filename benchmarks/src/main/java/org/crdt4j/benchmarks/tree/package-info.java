@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The cost of moves in a tree, local and late ones. No peers are measured; docs/reference/performance.md compares the results with the figures of the
- * paper.
+ * The cost of moves in a tree, local and late ones. No peers are measured.
  */
 @NullMarked
 package org.crdt4j.benchmarks.tree;

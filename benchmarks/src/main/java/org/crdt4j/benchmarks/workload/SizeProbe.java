@@ -26,7 +26,7 @@ public final class SizeProbe {
 
     private SizeProbe() {}
 
-    /** Runs the program. Argument: the file to write. */
+    /** Runs the program. Arguments: the file to write, and optionally {@code brief} to leave out the heap. */
     public static void main(String[] arguments) throws IOException {
         SizeProbe probe = new SizeProbe();
         for (WireFormat format : WireFormat.values()) {
@@ -34,8 +34,10 @@ public final class SizeProbe {
                 probe.wire(format);
             }
         }
-        for (Contender contender : Contender.values()) {
-            probe.heap(contender);
+        if (arguments.length == 1) {
+            for (Contender contender : Contender.values()) {
+                probe.heap(contender);
+            }
         }
         Files.writeString(
                 Path.of(arguments[0]),

@@ -79,6 +79,15 @@ class BenchCommandTest {
     }
 
     @Test
+    void page_keepsAPart_whenAnotherHasNoDatabase() throws IOException {
+        assertEquals(0, run("--page", "--smoke", "--only", "cache", "--out", folder.toString()), err::toString);
+        assertEquals(1, run("--page", "--only", "spaces", "--jdbc", "none", "--out", folder.toString()));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("repeat them with --page --only spaces"));
+        assertEquals(List.of("page-smoke.json", "page-smoke.md"), files());
+        assertTrue(Files.readString(folder.resolve("page-smoke.md")).matches("(?s).*starter takes \\d.*"));
+    }
+
+    @Test
     void help_isNoFailure() {
         assertEquals(0, run("--help"));
         assertTrue(out.toString(StandardCharsets.UTF_8).startsWith("usage: crdt bench"));

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.PerformancePage;
 import org.crdt4j.benchmarks.workload.Contender;
 import org.junit.jupiter.api.Test;
 
@@ -58,13 +61,14 @@ class PlanTest {
     }
 
     @Test
-    void everyTimedMeasure_isMadeByOneOfTheFullRuns() throws BenchException {
+    void everyTimedMeasure_isMadeByOneOfTheFullRuns() throws BenchException, IOException {
         Set<Measure> made = plan().steps().stream().map(Step::measure).collect(Collectors.toSet());
         plan("--curves").steps().forEach(step -> made.add(step.measure()));
         plan("--worst").steps().forEach(step -> made.add(step.measure()));
         plan("--replica").steps().forEach(step -> made.add(step.measure()));
         plan("--updates").steps().forEach(step -> made.add(step.measure()));
         plan("--changes").steps().forEach(step -> made.add(step.measure()));
+        PagePart.CACHE.steps(PerformancePage.read(), false).forEach(step -> made.add(step.measure()));
         for (Measure measure : Measure.values()) {
             assertEquals(measure.isTimed(), made.contains(measure), measure::name);
         }
@@ -90,6 +94,19 @@ class PlanTest {
         assertEquals(
                 Set.of("3", "10", "100", "1000", "10000"), values(plan, Measure.REPLICAS_COUNTER_JOIN, "replicas"));
         assertEquals(Set.of("1024", "4096", "16384", "65536"), values(plan, Measure.VALUES_PUT, "bytes"));
+    }
+
+    @Test
+    void page_isCoveredByItsParts_inUnderSevenMinutes() throws IOException {
+        PerformancePage page = PerformancePage.read();
+        List<PerformancePage.Cell> cells = new ArrayList<>();
+        double seconds = 0;
+        for (PagePart part : PagePart.values()) {
+            cells.addAll(part.cells(page));
+            seconds += Plan.seconds(part.steps(page, false), part.probes());
+        }
+        assertEquals(Set.copyOf(page.cells()), Set.copyOf(cells));
+        assertTrue(seconds < TEN_MINUTES * 0.7, "it takes " + Durations.text(seconds));
     }
 
     @Test

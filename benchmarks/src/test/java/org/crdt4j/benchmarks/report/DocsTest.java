@@ -10,9 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,72 +22,58 @@ class DocsTest {
     private Path folder;
 
     @Test
-    void pagesAndPictures_areWhatTheKeptResultsSay() throws IOException {
-        assertEquals(List.of(), new Docs(REPOSITORY).stale(), "run ./crdt bench --docs and commit what it writes");
+    void page_isWhatTheStoredResultSays_andShort() throws IOException {
+        assertFalse(new Docs(REPOSITORY).stale().contains(Docs.PAGE), "run ./crdt bench --docs and commit the page");
+        assertTrue(Files.size(REPOSITORY.resolve(Docs.PAGE)) <= 10_000);
+    }
+
+    @Test
+    void page_showsEachFigureOnce() throws IOException {
+        List<PerformancePage.Cell> cells = PerformancePage.read().cells();
+        assertEquals(cells.stream().distinct().toList(), cells);
     }
 
     @Test
     void docs_areWrittenOnce_andAChangeByHandIsSeen() throws IOException {
-        Files.createDirectories(folder.resolve("docs/reference"));
-        Files.createDirectories(folder.resolve("benchmarks/results"));
+        Path results = Files.createDirectories(folder.resolve(Docs.RESULTS));
+        Files.copy(REPOSITORY.resolve(Docs.RESULTS).resolve("page.json"), results.resolve("page.json"));
         Files.writeString(
-                folder.resolve("benchmarks/results/workloads.json"),
+                results.resolve("workloads.json"),
                 SuiteResult.of(ReportTest.run(ReportTest.RAW)).json());
-        List<Path> written = new Docs(folder).write();
-        assertEquals(
-                List.of(
-                        Path.of("benchmarks/results/workloads.md"),
-                        Path.of("benchmarks/results/workloads.svg"),
-                        Path.of("docs/reference/performance.md")),
-                written);
-        String page = Files.readString(folder.resolve("docs/reference/performance.md"));
-        assertTrue(page.contains("JDK 17.0.15"), page);
-        assertTrue(page.contains("2 shared cores & more"), page);
-        assertTrue(page.contains("Commit abc1234"), page);
-        assertTrue(page.contains("- W4 set: join of full states, N = 100,000: target missed"), page);
+        assertTrue(new Docs(folder).write().containsAll(List.of(Docs.REPORTS.resolve("workloads.svg"), Docs.PAGE)));
+        String page = Files.readString(folder.resolve(Docs.PAGE));
         assertFalse(page.contains("{{"), page);
         assertEquals(List.of(), new Docs(folder).write());
-        Files.writeString(folder.resolve("docs/reference/performance.md"), page.replace("2.00x", "1.00x"));
-        assertEquals(List.of(Path.of("docs/reference/performance.md")), new Docs(folder).stale());
+        Files.writeString(folder.resolve(Docs.PAGE), page + "more");
+        assertEquals(List.of(Docs.PAGE), new Docs(folder).stale());
     }
 
     @Test
-    void results_containOnlyWhatThePageLinks() throws IOException {
-        String page = Files.readString(REPOSITORY.resolve("docs/reference/performance.md"));
-        Set<String> generated = new TreeSet<>();
-        for (SuiteResult result : Archive.read(REPOSITORY.resolve(Docs.RESULTS)).results()) {
-            assertTrue(page.contains("/results/" + result.name() + ".md)"), result::name);
-            generated.addAll(RunPages.files(result).keySet());
-        }
-        try (Stream<Path> files = Files.list(REPOSITORY.resolve(Docs.RESULTS))) {
-            assertEquals(
-                    List.copyOf(generated),
-                    files.map(file -> file.getFileName().toString()).sorted().toList());
-        }
+    void cells_areRounded_andBoldWhereAnotherLibraryWins() {
+        SuiteResult result = SuiteResult.of(ReportTest.run("""
+                [{"measure": "cluster-p50", "size": 3, "contender": "OURS", "nanoseconds": 999999},
+                 {"measure": "cluster-p50", "size": 3, "contender": "JGROUPS", "nanoseconds": 377000},
+                 {"measure": "cluster-p50", "size": 3, "contender": "FLOOR", "nanoseconds": 68},
+                 {"measure": "cluster-bytes", "size": 0, "contender": "OURS", "bytes": 86},
+                 {"measure": "cluster-bytes", "size": 0, "contender": "JGROUPS", "bytes": 1234}]
+                """));
+        PerformancePage page = new PerformancePage(
+                "{{CLUSTER_MEDIAN 3}}, {{CLUSTER_MEDIAN JGROUPS 3}},"
+                        + " {{CLUSTER_MEDIAN FLOOR 3 /s}}, {{CLUSTER_BYTES}}, {{CLUSTER_BYTES JGROUPS}}, {{CLUSTER_IDLE}}; {{origin}}");
+        assertEquals(
+                "1 ms, **380 µs**, 15,000,000, 86 B, 1.2 kB, not measured;"
+                        + " 2 shared cores & more; JDK 17.0.15; commit abc1234; 2026-01-02",
+                page.render(result));
     }
 
     @Test
-    void archive_findsTheResultOfASectionAndJdk_butNoSmokeRun() {
+    void archive_findsTheResultOfASuiteAndJdk_butNoSmokeRun() {
         Run run = ReportTest.run(ReportTest.RAW);
         SuiteResult measured = SuiteResult.of(run);
         Archive archive = new Archive(List.of(SuiteResult.of(at(run, "2026-01-05T00:00Z", "smoke", "")), measured));
-        assertEquals(measured, archive.find(Section.WORKLOADS, "17").orElseThrow());
-        assertTrue(archive.find(Section.WORKLOADS, "25").isEmpty());
-        assertTrue(archive.find(Section.TREE, "17").isEmpty());
-    }
-
-    @Test
-    void page_showsTheOldestJdk_andLinksToEach() {
-        Run on17 = ReportTest.run(ReportTest.RAW);
-        Run on25 = new Run(
-                on17.kind(), "full", "", "def5678", "2026-01-04T00:00Z", "any", "25.0.3", List.of(), on17.results());
-        Archive archive = new Archive(List.of(SuiteResult.of(on25), SuiteResult.of(on17)));
-        assertTrue(
-                PerformancePage.render("{{workloads}}", archive).contains("JDK 17.0.15. Commit abc1234, 2026-01-02"));
-        assertEquals(
-                "[JDK 17, 2026-01-02](../benchmarks/results/workloads.md)"
-                        + " and [JDK 25, 2026-01-04](../benchmarks/results/workloads-jdk25.md)",
-                PerformancePage.render("{{link workloads}}", archive));
+        assertEquals(measured, archive.find(Section.Kind.WORKLOADS, "17").orElseThrow());
+        assertTrue(archive.find(Section.Kind.WORKLOADS, "25").isEmpty());
+        assertTrue(archive.find(Section.Kind.PAGE, "17").isEmpty());
     }
 
     @Test
@@ -108,7 +91,7 @@ class DocsTest {
                         .updatedBy(at(faster, "2026-01-04T00:00Z", "quick", "w4"))
                         .json());
 
-        String page = PerformancePage.render("{{workloads}}{{behind}}", Archive.read(folder));
+        String page = String.valueOf(RunPages.files(SuiteResult.read(file)).get("workloads.md"));
 
         assertTrue(page.contains("| 777 ns"), page);
         assertTrue(page.contains("389,000 B"), page);
@@ -143,8 +126,7 @@ class DocsTest {
 
     @Test
     void template_withAPlaceThatNobodyFills_isRefused() {
-        Archive empty = new Archive(List.of());
-        assertEquals("No run of this has been kept yet.", PerformancePage.render("{{pair}}", empty));
-        assertThrows(IllegalArgumentException.class, () -> PerformancePage.render("{{nonsense}}", empty));
+        assertThrows(IllegalArgumentException.class, new PerformancePage("{{NONSENSE}}")::cells);
+        assertThrows(IllegalArgumentException.class, new PerformancePage("{{MAP_PUT of all}}")::cells);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * reach every node, and how many bytes that needs. Lost packets are retransmitted, as by TCP. {@code -Dcrdt4j.sizes=100,1000
  * -Dcrdt4j.losses=0,0.1,0.3} measures other sizes and loss rates, all rates one after the other in the same cluster. The table is written
  * to {@code target/cluster-sizes.md}, and the figures as a benchmark result to {@code target/simulated.json}. Copied to
- * benchmarks/results, with commit and date filled in, they appear in docs/reference/performance.md.
+ * benchmarks/results, with commit and date filled in, {@code ./crdt bench --docs} draws them.
  */
 final class ClusterSizeTest {
     private static final List<Integer> SIZES = Arrays.stream(

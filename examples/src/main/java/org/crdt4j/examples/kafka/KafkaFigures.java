@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.crdt4j.examples.broker.LocalBroker;
 
-/** Measures the figures of the section "Kafka" in docs/reference/performance.md, on a broker that it starts in this process. */
+/** Measures the speed and size of shards on Kafka, on a broker that it starts in this process. */
 public final class KafkaFigures {
 
     private static final int MANY_OBJECTS = 20_000_000;

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.command;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.PerformancePage;
+import org.crdt4j.benchmarks.report.PerformancePage.Cell;
+import org.crdt4j.benchmarks.report.Section;
+
+/** The parts of the page on performance. Each is measured and stored by itself, so that it can fail and be repeated alone. */
+enum PagePart {
+    UPDATES(Section.UPDATES, Section.TEXT),
+    OBJECTS(Section.OBJECTS, Section.STORAGE),
+    NODES(Section.PAIR, Section.CLUSTER),
+    LIBRARIES(Section.WORKLOADS),
+    CACHE(Section.CACHE),
+    SPACES(Section.SPACES);
+
+    private static final int OBJECT_COUNT = 100_000;
+
+    /** With two cores, the JVM needs three seconds to compile the path of an update through a replica. */
+    private static final Effort LONG_PATH = new Effort(1, 10, 5, 300, 1_024);
+
+    private static final Effort SHORT_PATH = new Effort(1, 3, 3, 150, 1_024);
+    private static final Effort CACHED = new Effort(1, 5, 5, 200, 1_024);
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
+    private final Set<Section> sections;
+
+    PagePart(Section... sections) {
+        this.sections = Set.of(sections);
+    }
+
+    /** Returns its name for {@code --only}. */
+    String title() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    List<Cell> cells(PerformancePage page) {
+        return page.cells().stream()
+                .filter(cell -> sections.contains(cell.measure().section()))
+                .toList();
+    }
+
+    /** Returns a step for each cell that JMH measures. */
+    List<Step> steps(PerformancePage page, boolean isSmoke) {
+        return cells(page).stream()
+                .filter(cell -> cell.measure().isTimed())
+                .map(cell -> new Step(cell.measure(), parameters(cell), isSmoke ? Effort.SMOKE : effort(cell)))
+                .toList();
+    }
+
+    /** Returns the programs that measure the other cells. */
+    List<Probe> probes() {
+        return switch (this) {
+            case UPDATES, CACHE -> List.of();
+            case OBJECTS ->
+                List.of(
+                        Probe.replicas(List.of("" + OBJECT_COUNT)).taking(12),
+                        Probe.storage(OBJECT_COUNT).briefly(13));
+            case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
+            case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
+            case SPACES ->
+                List.of(
+                        Probe.spaces(List.of("writes", "hot", "listener", "load", "heap")),
+                        Probe.manySpaces(OBJECT_COUNT, Measure.SPACES_MANY, Measure.SPACES_MANY_HEAP));
+        };
+    }
+
+    private static Map<String, String> parameters(Cell cell) {
+        Map<String, String> parameters = new HashMap<>();
+        if (!Set.of(Section.TEXT, Section.CACHE).contains(cell.measure().section())) {
+            parameters.put("contender", cell.contender());
+        }
+        if (cell.size() > 0) {
+            parameters.put("size", "" + cell.size());
+        }
+        return parameters;
+    }
+
+    private Effort effort(Cell cell) {
+        boolean isPlain = cell.contender().equals("FLOOR") || cell.measure() == Measure.TEXT_FLOOR;
+        Effort effort = switch (this) {
+            case UPDATES, OBJECTS -> isPlain ? SHORT_PATH : LONG_PATH;
+            case CACHE -> CACHED;
+            default -> SHORT_PATH;
+        };
+        return cell.size() > OBJECT_COUNT ? effort.withHeap(5 * 1_024) : effort;
+    }
+}
