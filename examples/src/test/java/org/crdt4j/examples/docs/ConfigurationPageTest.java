@@ -9,8 +9,10 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,17 +25,19 @@ import org.crdt4j.net.node.NodeTimers;
 import org.crdt4j.replica.ReplicaBuilder;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/configuration.md lists every setting, with its default if that is a number. */
+/** docs/reference/configuration.md and limits.md list every setting, with its default if that is a number. */
 final class ConfigurationPageTest {
 
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
 
-    /* Returns the settings and defaults of the table below a heading. */
-    private static Map<String, String> rows(String heading) throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("..", "docs", "reference", "configuration.md"));
+    /* Returns the settings and defaults of the table below the line that has a beginning. */
+    private static Map<String, String> rows(String page, String beginning) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("..", "docs", "reference", page));
         Map<String, String> rows = new HashMap<>();
-        int start = lines.indexOf(heading);
-        for (String line : lines.subList(start + 1, lines.size())) {
+        for (String line : lines.stream()
+                .dropWhile(text -> !text.startsWith(beginning))
+                .skip(1)
+                .toList()) {
             if (line.startsWith("|")) {
                 String[] cells = line.split("\\|", -1);
                 List<String> names = NAME.matcher(cells[1])
@@ -64,27 +68,40 @@ final class ConfigurationPageTest {
     private static Map<String, String> defaults(Record standard) throws ReflectiveOperationException {
         Map<String, String> defaults = new HashMap<>();
         for (RecordComponent component : standard.getClass().getRecordComponents()) {
-            defaults.put(
-                    component.getName(), String.valueOf(component.getAccessor().invoke(standard)));
+            defaults.put(component.getName(), written(component.getAccessor().invoke(standard)));
         }
         return defaults;
+    }
+
+    /* Returns a default as the pages write it. */
+    private static String written(Object value) {
+        if (value instanceof Duration time) {
+            if (time.toMillisPart() != 0) {
+                return time.toMillis() + " ms";
+            }
+            return time.toSeconds() % 3_600 == 0 ? time.toHours() + " h" : time.toSeconds() + " s";
+        }
+        long number = ((Number) value).longValue();
+        return number % (1 << 20) == 0 ? (number >> 20) + " MiB" : String.format(Locale.ROOT, "%,d", number);
     }
 
     @Test
     void everySetting_isOnThePage() throws IOException {
         assertEquals(
-                settings(ReplicaBuilder.class), new TreeSet<>(rows("## Replica").keySet()));
+                settings(ReplicaBuilder.class),
+                new TreeSet<>(rows("configuration.md", "| `Replica.builder").keySet()));
         assertEquals(
-                settings(Codec.Builder.class), new TreeSet<>(rows("## Codec").keySet()));
+                settings(Codec.Builder.class),
+                new TreeSet<>(rows("configuration.md", "| `Codec.builder").keySet()));
         assertEquals(
                 settings(GossipNode.Builder.class),
-                new TreeSet<>(rows("## Node").keySet()));
+                new TreeSet<>(rows("configuration.md", "| `GossipNode.builder").keySet()));
     }
 
     @Test
     void everyDefault_isThatOfTheCode() throws IOException, ReflectiveOperationException {
-        assertEquals(defaults(Limits.defaults()), rows("`Limits`, the same at all replicas:"));
-        assertEquals(defaults(NodeTimers.standard()), rows("`NodeTimers`:"));
-        assertEquals(defaults(NodeLimits.standard()), rows("`NodeLimits`:"));
+        assertEquals(defaults(Limits.defaults()), rows("limits.md", "## Data"));
+        assertEquals(defaults(NodeTimers.standard()), rows("configuration.md", "| `NodeTimers`"));
+        assertEquals(defaults(NodeLimits.standard()), rows("limits.md", "## Nodes"));
     }
 }
