@@ -29,7 +29,7 @@ public interface Restorable<T> {
     interface ByOperations<T, O> {
 
         /**
-         * Prepares the operations after which this object has the value of another one.
+         * Prepares the operations after which this object has the value of another one; none if they are alike.
          *
          * @param earlier this object as it was, or an empty one; it must not be kept
          * @param apply gives an operation its effect at once, so that the next one can build on it

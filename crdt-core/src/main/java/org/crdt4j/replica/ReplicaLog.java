@@ -333,7 +333,7 @@ public final class ReplicaLog {
             ObjectImage.differing(images(replica, names), wanted).forEach((is, was) -> {
                 try {
                     Crdt<?, ?> then = was.live();
-                    if (!tx.object(is.name(), is.type()).read(Crdt::value).equals(then.value())) {
+                    if (tx.object(is.name(), is.type()).read(live -> Restoring.mayDiffer(live, then))) {
                         tx.object(is.name(), is.type()).update(live -> Restoring.restore(live, then));
                     }
                 } catch (Restoring.Impossible noWayBack) {

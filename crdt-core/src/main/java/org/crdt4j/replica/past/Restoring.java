@@ -90,7 +90,7 @@ public final class Restoring {
      */
     @SuppressWarnings("unchecked") // both are of one type
     public static void restore(Crdt<?, ?> live, Crdt<?, ?> earlier) {
-        if (live.value().equals(earlier.value())) {
+        if (!mayDiffer(live, earlier)) {
             return;
         }
         BiConsumer<Object, Object> builtin = BY_CLASS.get(live.getClass());
@@ -107,6 +107,13 @@ public final class Restoring {
         } else {
             throw new Impossible();
         }
+    }
+
+    /** Returns whether there may be something to restore. A type that restores by operations compares itself: its value may omit details. */
+    public static boolean mayDiffer(Crdt<?, ?> live, Crdt<?, ?> earlier) {
+        return (earlier instanceof OperationObject<?, ?, ?, ?> object
+                        && object.object() instanceof Restorable.ByOperations<?, ?>)
+                || !live.value().equals(earlier.value());
     }
 
     private static long distance(BigInteger from, BigInteger to) {

@@ -4,6 +4,7 @@ package org.crdt4j.yjs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The items of one shared type: a sequence, and the latest item of each key. */
@@ -39,6 +40,9 @@ final class Branch {
     int length;
     boolean hasMarks;
 
+    /** Whether it only presents an element that is no shared type, and is no part of the document. */
+    boolean isStandIn;
+
     /** Created when the first position is looked up. */
     @Nullable
     Blocks blocks;
@@ -67,6 +71,25 @@ final class Branch {
 
     boolean isDeleted() {
         return item != null && item.deleted;
+    }
+
+    boolean isEmpty() {
+        return length == 0 && !hasEntries();
+    }
+
+    boolean hasEntries() {
+        return map.values().stream().anyMatch(latest -> !latest.deleted);
+    }
+
+    /** Returns the stored value of each key that has one, sorted. */
+    Map<String, @Nullable Object> entries() {
+        Map<String, @Nullable Object> entries = new TreeMap<>();
+        map.forEach((key, latest) -> {
+            if (!latest.deleted) {
+                entries.put(key, latest.lastValue());
+            }
+        });
+        return entries;
     }
 
     void setLatest(String key, Item latest) {

@@ -78,7 +78,7 @@ final class Differences {
             return;
         }
         parts.items.add(item);
-        parts.isText |= item.kind == Item.TEXT || item.kind == Item.FORMAT || item.kind == Item.EMBED;
+        parts.isText |= item.isOfText();
         parts.hasMarks |= item.kind == Item.FORMAT;
     }
 
@@ -102,7 +102,7 @@ final class Differences {
         }
         TextDifference text = new TextDifference();
         ListDifference list = new ListDifference();
-        if (branch.kind == Branch.UNKNOWN ? !parts.isText : !branch.isText()) {
+        if (!branch.isText() && (!parts.isText || branch.kind == Branch.ARRAY)) {
             findInList(branch, parts, list);
         } else if (parts.hasMarks) {
             walkText(branch, text);

@@ -68,7 +68,7 @@ final class Item {
     /** Starts an attribute of the text that follows, or ends it if the value is null. */
     record Mark(String name, @Nullable Object value) {}
 
-    /** A document within a document, which is only forwarded. */
+    /** A document within a document, by its name; its content is synchronised separately. */
     record Guest(String guid, @Nullable Object options) {}
 
     Item(ClientItems client, int clock, int kind, int length, @Nullable Object content) {
@@ -90,6 +90,11 @@ final class Item {
 
     int visible() {
         return deleted || !isCountable() ? 0 : length;
+    }
+
+    /** Returns whether only texts have such items. */
+    boolean isOfText() {
+        return kind == TEXT || kind == FORMAT || kind == EMBED;
     }
 
     boolean isActiveMark() {
@@ -121,6 +126,16 @@ final class Item {
     @Nullable
     Object lastValue() {
         return kind == VALUES || kind == JSON ? values().get(length - 1) : content;
+    }
+
+    /** Returns the content of some elements, for a new item. A shared type is not copied. */
+    @Nullable
+    Object part(int from, int to) {
+        return switch (kind) {
+            case TEXT -> text().subSequence(from, to).toString();
+            case VALUES, JSON -> new ArrayList<>(values().subList(from, to));
+            default -> content;
+        };
     }
 
     void setOrigin(ClientItems leftClient, int leftClock) {

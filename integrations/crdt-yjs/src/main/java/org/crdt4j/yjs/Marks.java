@@ -37,7 +37,7 @@ final class Marks {
     }
 
     /** Inserts text, an embedded value or a shared type, with exactly these attributes. */
-    void insert(int index, int kind, int length, Object content, Map<String, @Nullable Object> attributes) {
+    void insert(int index, int kind, int length, @Nullable Object content, Map<String, @Nullable Object> attributes) {
         Item left = editing.cutAt(index);
         Map<String, @Nullable Object> now = attributesAfter(left);
         Map<String, @Nullable Object> wanted = new LinkedHashMap<>();

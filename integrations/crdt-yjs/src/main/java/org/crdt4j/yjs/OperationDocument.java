@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.OpCrdt;
 import org.crdt4j.crdt.OpType;
+import org.crdt4j.crdt.Restorable;
 import org.crdt4j.crdt.Tagged;
 import org.crdt4j.replica.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A document as an operation-based object; its operations and states are updates. Three numberings are used independently: the replica's
  * events determine what a node lacks, operations are delivered in causal order, and updates contain the clocks of Yjs.
  */
-final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange> {
+final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>, Restorable.ByOperations<OperationDocument, Encoded> {
 
     static final OpType<OperationDocument, Encoded, DocumentState> TYPE = new OpType<>(
             "yjs-document", DocumentState.EMPTY, OperationDocument::new, Encoded.FORMAT, DocumentState.FORMAT);
@@ -75,8 +76,16 @@ final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>
     }
 
     @Override
+    public void restore(OperationDocument earlier, Consumer<? super Encoded> apply) {
+        Encoded operation = edit(present -> present.restore(earlier.document()), 0);
+        if (operation != null) {
+            apply.accept(operation);
+        }
+    }
+
+    @Override
     public Object value() {
-        return document().value();
+        return Structure.of(document().store);
     }
 
     @Override
@@ -148,7 +157,7 @@ final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>
         observer.accept(YChange.deletion(Differences.of(removal)));
     }
 
-    /** Does nothing, since deleted content is dropped immediately. */
+    /** Does nothing, since deleted content is dropped immediately or kept for good. */
     @Override
     public void compact(VersionVector stable) {}
 

@@ -27,11 +27,11 @@ final class Plain {
 
     private static Object of(Branch branch, int depth) {
         checkDepth(depth);
-        return switch (branch.kind == Branch.UNKNOWN ? likelyKind(branch) : branch.kind) {
+        boolean isOpen = branch.kind == Branch.UNKNOWN || (branch.kind == Branch.FRAGMENT && branch.item != null);
+        return switch (isOpen ? likelyKind(branch) : branch.kind) {
             case Branch.TEXT, Branch.XML_TEXT -> text(branch);
             case Branch.MAP, Branch.HOOK -> map(branch, depth);
-            case Branch.ELEMENT, Branch.FRAGMENT ->
-                new XmlWriter().write(branch).toString();
+            case Branch.ELEMENT, Branch.FRAGMENT -> XmlWriter.of(branch, depth);
             default -> list(branch, depth);
         };
     }
@@ -42,17 +42,35 @@ final class Plain {
         }
     }
 
-    /* Guesses the kind of a root that was not requested yet, from its content. */
-    static int likelyKind(Branch root) {
-        for (Item item = root.start; item != null; item = item.right) {
-            if (item.kind == Item.TEXT || item.kind == Item.FORMAT) {
-                return Branch.TEXT;
+    /**
+     * Guesses a kind from the content: documents do not contain the kinds of their roots, and Yjs 14 writes every type without a name as a
+     * fragment. What no simpler kind can show is a fragment.
+     */
+    static int likelyKind(Branch branch) {
+        if (branch.hasEntries()) {
+            return branch.length == 0 ? Branch.MAP : Branch.FRAGMENT;
+        }
+        boolean isText = false;
+        boolean hasTypes = false;
+        for (Item item = branch.start; item != null; item = item.right) {
+            if (item.deleted) {
+                continue;
             }
-            if (item.kind == Item.TYPE && item.branch().kind >= Branch.ELEMENT) {
-                return Branch.FRAGMENT;
+            isText |= item.isOfText();
+            if (item.kind == Item.TYPE) {
+                hasTypes = true;
+                if (!isText && (item.branch().hasName() || item.branch().kind == Branch.XML_TEXT)) {
+                    return Branch.FRAGMENT;
+                }
             }
         }
-        return root.start == null && !root.map.isEmpty() ? Branch.MAP : Branch.ARRAY;
+        if (isText) {
+            return hasTypes ? Branch.FRAGMENT : Branch.TEXT;
+        }
+        if (branch.start == null && !branch.map.isEmpty()) {
+            return Branch.MAP;
+        }
+        return branch.length == 0 && branch.item != null ? Branch.FRAGMENT : Branch.ARRAY;
     }
 
     static String text(Branch branch) {
@@ -67,7 +85,7 @@ final class Plain {
         return out.toString();
     }
 
-    private static List<@Nullable Object> list(Branch branch, int depth) {
+    static List<@Nullable Object> list(Branch branch, int depth) {
         List<@Nullable Object> list = new ArrayList<>(Math.min(branch.length, 1024));
         for (Item item = branch.start; item != null; item = item.right) {
             if (item.visible() > 0) {
@@ -87,7 +105,7 @@ final class Plain {
         };
     }
 
-    private static Map<String, @Nullable Object> map(Branch branch, int depth) {
+    static Map<String, @Nullable Object> map(Branch branch, int depth) {
         Map<String, @Nullable Object> map = new TreeMap<>();
         branch.map.forEach((key, item) -> {
             if (!item.deleted) {

@@ -67,7 +67,7 @@ record Removed(
         return new Removed(
                 new Copies.Part(item.client, item.clock, end),
                 item.kind,
-                content(item, end - item.clock),
+                item.part(0, end - item.clock),
                 item.kind == Item.TYPE && depth < DEPTH ? inside(item.branch(), transaction, depth + 1) : List.of(),
                 above == null ? null : new Copies.Part(above.client, above.clock, above.end()),
                 leftOf(item, transaction),
@@ -100,13 +100,5 @@ record Removed(
             left = left.left;
         }
         return left == null || item.key != null ? null : new Copies.Part(left.client, left.end() - 1, left.end());
-    }
-
-    private static @Nullable Object content(Item item, int length) {
-        return switch (item.kind) {
-            case Item.TEXT -> item.text().subSequence(0, length).toString();
-            case Item.VALUES, Item.JSON -> new ArrayList<>(item.values().subList(0, length));
-            default -> item.content;
-        };
     }
 }

@@ -186,6 +186,7 @@ public final class ReplicatedYDocument {
      */
     public boolean applyV2(byte[] update) {
         YDocument converted = new YDocument();
+        converted.store.isCollecting = !read(YDocument::keepsDeleted);
         converted.applyV2(update);
         return apply(converted.encode());
     }

@@ -65,9 +65,7 @@ final class Reversal {
     }
 
     private static boolean isEmpty(Item type) {
-        return !type.deleted
-                && type.branch().length == 0
-                && type.branch().map.values().stream().allMatch(latest -> latest.deleted);
+        return !type.deleted && type.branch().isEmpty();
     }
 
     private static void forgetPosition(@Nullable Branch branch) {

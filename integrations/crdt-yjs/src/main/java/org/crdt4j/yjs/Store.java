@@ -12,11 +12,17 @@ final class Store {
 
     private static final long MAX_CLIENTS = 1L << 53;
 
+    /**
+     * The root that marks a document whose deleted content is kept. It has a deleted entry, so that no peer shows it and none can remove it.
+     * The mark is content and no setting, since one process without the setting would drop the content from the next stored state.
+     */
+    static final String KEEPING = "crdt4j:keep-deleted";
+
     final YDocument document;
     final Map<Long, ClientItems> clients = new HashMap<>();
     final Map<String, Branch> roots = new TreeMap<>();
 
-    /** Whether the content of deleted items is dropped at the end of a transaction. */
+    /** Whether the content of deleted items is dropped at the end of a transaction, unless the document is {@linkplain #KEEPING marked}. */
     boolean isCollecting = true;
 
     /** Smaller in tests, so that short texts have several blocks. */
@@ -70,6 +76,18 @@ final class Store {
 
     Branch root(String name) {
         return roots.computeIfAbsent(name, key -> new Branch(this, Branch.UNKNOWN, key));
+    }
+
+    boolean isKeeping() {
+        Branch mark = roots.get(KEEPING);
+        return mark != null && !mark.map.isEmpty();
+    }
+
+    /** Returns the roots of applications, by name. */
+    Map<String, Branch> shownRoots() {
+        Map<String, Branch> shown = new TreeMap<>(roots);
+        shown.remove(KEEPING);
+        return shown;
     }
 
     void adopt(UpdateContent content) {

@@ -17,7 +17,7 @@ final class Tidying {
     }
 
     void run(Transaction transaction) {
-        if (store.isCollecting) {
+        if (store.isCollecting && !transaction.deleted.isEmpty() && !store.isKeeping()) {
             transaction.deleted.forEach(Tidying::collect);
         }
         transaction.deleted.forEach(Tidying::mergeDeleted);

@@ -5,79 +5,100 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.crdt4j.yjs.wire.Json;
-import org.jspecify.annotations.Nullable;
 
-/** Formats a page as XML: elements with their attributes; text is wrapped in an element for each of its attributes. */
+/**
+ * Formats a page as XML: elements with their attributes; text is wrapped in an element for each of its attributes. A type that has attributes
+ * but no name is a {@code node}.
+ */
 final class XmlWriter {
 
+    private static final String NAMELESS = "node";
+
     private final StringBuilder out = new StringBuilder();
-    private int depth;
 
-    StringBuilder write(Branch branch) {
-        Plain.checkDepth(++depth);
-        if (branch.isText()) {
-            writeText(branch);
-        } else if (branch.hasName()) {
-            Map<String, @Nullable Object> attributes = new TreeMap<>();
-            branch.map.forEach((key, item) -> {
-                if (!item.deleted) {
-                    attributes.put(key, Plain.ofValue(item.lastValue()));
-                }
-            });
-            open(branch.name(), attributes);
-            writeChildren(branch);
-            close(branch.name());
-        } else {
-            writeChildren(branch);
-        }
-        depth--;
-        return out;
+    private XmlWriter() {}
+
+    static String of(Branch branch, int depth) {
+        XmlWriter writer = new XmlWriter();
+        writer.write(branch, depth);
+        return writer.out.toString();
     }
 
-    private void writeChildren(Branch branch) {
-        for (Item item = branch.start; item != null; item = item.right) {
-            if (item.visible() > 0 && item.kind == Item.TYPE) {
-                write(item.branch());
-            }
+    private void write(Branch branch, int depth) {
+        Plain.checkDepth(depth);
+        String name = branch.hasName() ? branch.name() : branch.hasEntries() ? NAMELESS : null;
+        if (name != null) {
+            open(name, Structure.entries(branch, depth));
         }
-    }
-
-    private void writeText(Branch branch) {
         for (YText.Run run : YText.runs(branch)) {
-            List<String> names = new ArrayList<>(run.attributes().keySet());
-            Collections.sort(names);
-            for (String name : names) {
-                open(name, run.attributes().get(name) instanceof Map<?, ?> more ? more : Map.of());
-            }
-            if (run.content() instanceof String text) {
-                escape(text);
-            } else if (run.content() instanceof YType inside) {
-                write(inside.branch);
-            } else {
-                escape(Json.write(run.content()));
-            }
-            Collections.reverse(names);
-            names.forEach(this::close);
+            write(run, depth);
         }
+        if (name != null) {
+            close(name);
+        }
+    }
+
+    private void write(YText.Run run, int depth) {
+        List<String> names = new ArrayList<>(run.attributes().keySet());
+        Collections.sort(names);
+        for (String name : names) {
+            open(name, run.attributes().get(name) instanceof Map<?, ?> more ? more : Map.of());
+        }
+        if (run.content() instanceof YType inside) {
+            write(inside.branch, depth + 1);
+        } else {
+            escape(run.content());
+        }
+        Collections.reverse(names);
+        names.forEach(this::close);
     }
 
     private void open(String name, Map<?, ?> attributes) {
-        out.append('<').append(name);
+        out.append('<');
+        name(name);
         attributes.forEach((key, value) -> {
-            out.append(' ').append(key).append("=\"");
-            escape(value instanceof String text ? text : Json.write(value));
-            out.append('"');
+            if (value != null) {
+                out.append(' ');
+                name(String.valueOf(key));
+                out.append("=\"");
+                escape(value);
+                out.append('"');
+            }
         });
         out.append('>');
     }
 
     private void close(String name) {
-        out.append("</").append(name).append('>');
+        out.append("</");
+        name(name);
+        out.append('>');
     }
 
-    private void escape(String text) {
+    /* Names come from browsers. A character that no name may have is written as in SQL/XML, a space as _x0020_; so names stay distinct. */
+    private void name(String name) {
+        if (name.isEmpty()) {
+            out.append("_x_");
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean isAllowed = isLetter(c)
+                    || (c == '_' && !name.startsWith("x", i + 1))
+                    || (i > 0 && ((c >= '0' && c <= '9') || c == '-' || c == '.' || c == ':'));
+            if (isAllowed) {
+                out.append(c);
+            } else {
+                out.append("_x").append(String.format("%04X", (int) c)).append('_');
+            }
+        }
+    }
+
+    private static boolean isLetter(char c) {
+        return Character.isLetter(c) && (c < 0x80 || (c >= 0xc0 && c < 0x2000) || (c > 0x3000 && c < 0xd800));
+    }
+
+    private void escape(Object value) {
+        String text = value instanceof String string ? string : Json.write(value);
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             switch (c) {

@@ -4,6 +4,7 @@ package org.crdt4j.yjs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.crdt4j.yjs.wire.Values;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,8 @@ public final class YArray extends YType {
 
     /** Returns all elements; shared types are converted to plain values. */
     @Override
-    @SuppressWarnings("unchecked")
     public List<@Nullable Object> value() {
-        return (List<@Nullable Object>) super.value();
+        return Plain.list(branch, 0);
     }
 
     /** Returns the number of elements. */
@@ -111,6 +111,27 @@ public final class YArray extends YType {
      */
     public YMap insertMap(int index) {
         return (YMap) insertType(index, Branch.MAP);
+    }
+
+    /**
+     * Inserts a new XML fragment.
+     *
+     * @return the new fragment
+     */
+    public YXmlFragment insertXml(int index) {
+        return (YXmlFragment) insertType(index, Branch.FRAGMENT);
+    }
+
+    /**
+     * Inserts a document. It is read as {@code Map.of("guid", guid)}.
+     *
+     * @param guid the name under which peers synchronise its content
+     */
+    public void insertDocument(int index, String guid) {
+        checkRange(index, 0, size());
+        Item.Guest guest = new Item.Guest(Objects.requireNonNull(guid, "guid"), Map.of());
+        Editing editing = new Editing(branch);
+        edit(() -> editing.insertAfter(editing.cutAt(index), Item.DOCUMENT, 1, guest));
     }
 
     private YType insertType(int index, int kind) {

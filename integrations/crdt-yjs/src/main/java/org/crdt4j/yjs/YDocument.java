@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * updates have the same content, whatever was edited concurrently.
  *
  * <p>Updates have the format of Yjs 13: {@code Y.applyUpdate} accepts the result of {@link #encode}, and vice versa. Deleted content is
- * dropped as in Yjs.
+ * dropped as in Yjs, unless you call {@link #keepDeleted}.
  *
  * <p>A document does not contain the kinds of its shared types: the first call determines it, as in Yjs. Text is measured in UTF-16 units,
  * as in JavaScript.
@@ -131,7 +131,7 @@ public final class YDocument {
 
     /** Returns the names of all shared types that were requested here, or written to at any peer. */
     public Set<String> names() {
-        return Collections.unmodifiableSet(new TreeSet<>(store.roots.keySet()));
+        return Collections.unmodifiableSet(new TreeSet<>(store.shownRoots().keySet()));
     }
 
     /**
@@ -141,8 +141,65 @@ public final class YDocument {
      */
     public Map<String, Object> value() {
         Map<String, Object> value = new LinkedHashMap<>();
-        store.roots.forEach((name, root) -> value.put(name, Plain.of(root)));
+        store.shownRoots().forEach((name, root) -> value.put(name, Plain.of(root)));
         return Collections.unmodifiableMap(value);
+    }
+
+    /**
+     * Returns the GUIDs of the documents within this one. Each is a document of its own, which peers synchronise separately.
+     *
+     * @return a sorted copy
+     */
+    public Set<String> subdocuments() {
+        Set<String> guids = new TreeSet<>();
+        for (ClientItems client : store.clients.values()) {
+            for (int i = 0; i < client.size(); i++) {
+                if (!client.get(i).deleted && client.get(i).content instanceof Item.Guest guest) {
+                    guids.add(guest.guid());
+                }
+            }
+        }
+        return Collections.unmodifiableSet(guids);
+    }
+
+    /**
+     * Keeps deleted content from now on, like {@code gc: false}, so that the snapshots of browsers can be opened. This is an edit: it is
+     * stored with the document, holds at every Java peer that receives it, and cannot be taken back. A second call changes nothing.
+     */
+    public void keepDeleted() {
+        if (!keepsDeleted()) {
+            update(() -> {
+                Editing mark = new Editing(store.root(Store.KEEPING));
+                mark.set("", true);
+                mark.remove("");
+            });
+        }
+    }
+
+    /** Returns whether {@link #keepDeleted} was called, here or at a peer. */
+    public boolean keepsDeleted() {
+        return store.isKeeping();
+    }
+
+    /**
+     * Gives this document the content of another one, as one change. It touches only what differs, so concurrent edits merge with it.
+     *
+     * @param earlier usually an earlier version, such as one from {@link YSnapshots}; it is not changed
+     * @throws LimitExceededException if its shared types have more than 500 levels; nothing has changed
+     */
+    public void restore(YDocument earlier) {
+        Set<String> all = new TreeSet<>(names());
+        all.addAll(earlier.names());
+        update(() -> {
+            Rewriting rewriting = Rewriting.toEarlier();
+            Branch none = new Branch(earlier.store, Branch.UNKNOWN, null);
+            for (String name : all) {
+                Branch wanted = earlier.store.roots.getOrDefault(name, none);
+                if (store.roots.containsKey(name) || !wanted.isEmpty()) {
+                    rewriting.all(store.root(name), wanted);
+                }
+            }
+        });
     }
 
     /**

@@ -28,9 +28,8 @@ public final class YMap extends YType {
 
     /** Returns all keys with their values; shared types are converted to plain values. */
     @Override
-    @SuppressWarnings("unchecked")
     public Map<String, @Nullable Object> value() {
-        return (Map<String, @Nullable Object>) super.value();
+        return Plain.map(branch, 0);
     }
 
     /**
@@ -97,6 +96,26 @@ public final class YMap extends YType {
      */
     public YMap putMap(String key) {
         return (YMap) putType(key, Branch.MAP);
+    }
+
+    /**
+     * Sets a new XML fragment as the value of a key, replacing the previous value.
+     *
+     * @return the new fragment
+     */
+    public YXmlFragment putXml(String key) {
+        return (YXmlFragment) putType(key, Branch.FRAGMENT);
+    }
+
+    /**
+     * Sets a document as the value of a key, replacing the previous value. It is read as {@code Map.of("guid", guid)}.
+     *
+     * @param guid the name under which peers synchronise its content
+     */
+    public void putDocument(String key, String guid) {
+        Objects.requireNonNull(key, "key");
+        Item.Guest guest = new Item.Guest(Objects.requireNonNull(guid, "guid"), Map.of());
+        edit(() -> new Editing(branch).set(key, Item.DOCUMENT, guest));
     }
 
     private YType putType(String key, int kind) {

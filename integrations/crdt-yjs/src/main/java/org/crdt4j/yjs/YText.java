@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.crdt4j.yjs.wire.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,68 @@ public final class YText extends YType {
         Object embedded = Objects.requireNonNull(Values.ofJson(Objects.requireNonNull(value, "value")));
         Map<String, @Nullable Object> checked = checked(attributes);
         edit(() -> new Marks(branch).insert(index, Item.EMBED, 1, embedded, checked));
+    }
+
+    /**
+     * Embeds a new text, a {@code Y.XmlText}: a block of Lexical.
+     *
+     * @return the new text
+     */
+    public YText insertText(int index) {
+        return (YText) insertType(index, Branch.XML_TEXT, null);
+    }
+
+    /**
+     * Embeds a new map. In Lexical it is a line break, or has the properties of the characters that follow.
+     *
+     * @return the new map
+     */
+    public YMap insertMap(int index) {
+        return (YMap) insertType(index, Branch.MAP, null);
+    }
+
+    /**
+     * Embeds a new element: a decorator of Lexical, such as a picture.
+     *
+     * @return the new element
+     */
+    public YXmlElement insertElement(int index, String name) {
+        return (YXmlElement) insertType(index, Branch.ELEMENT, Objects.requireNonNull(name, "name"));
+    }
+
+    private YType insertType(int index, int kind, @Nullable String name) {
+        checkRange(index, 0, length());
+        Branch inserted = new Branch(branch.store, kind, name);
+        edit(() -> new Marks(branch).insert(index, Item.TYPE, 1, inserted, Map.of()));
+        return of(inserted);
+    }
+
+    /**
+     * Returns the names of the attributes of the text as a whole. Those of its characters are in {@link #runs}.
+     *
+     * @return a copy
+     */
+    public Set<String> attributes() {
+        return asMap().keys();
+    }
+
+    /**
+     * Returns an attribute of the text as a whole.
+     *
+     * @return its value or shared type, null if there is none
+     */
+    public @Nullable Object attribute(String name) {
+        return asMap().get(name);
+    }
+
+    /** Sets an attribute of the text as a whole. For a shared type as the value, use {@link #asMap}. */
+    public void setAttribute(String name, @Nullable Object value) {
+        asMap().put(name, value);
+    }
+
+    /** Removes an attribute of the text as a whole. */
+    public void removeAttribute(String name) {
+        asMap().remove(name);
     }
 
     /**

@@ -51,7 +51,25 @@ public abstract sealed class YType permits YText, YArray, YMap, YXmlFragment {
         return branch.isDeleted();
     }
 
+    /** Returns its sequence as a text, whatever its kind. Yjs 14 keeps text directly in elements and fragments. */
+    public final YText asText() {
+        return this instanceof YText text ? text : new YText(branch);
+    }
+
+    /** Returns its sequence as an array, whatever its kind. Yjs 14 writes arrays as fragments. */
+    public final YArray asArray() {
+        return this instanceof YArray array ? array : new YArray(branch);
+    }
+
+    /** Returns its keys as a map, whatever its kind: the attributes of a text or an element, or a map of Yjs 14. */
+    public final YMap asMap() {
+        return this instanceof YMap map ? map : new YMap(branch);
+    }
+
     void edit(Runnable edits) {
+        if (branch.isStandIn) {
+            throw new IllegalStateException("this child is no shared type: edit it through asText() or asArray() of its parent");
+        }
         if (isDeleted()) {
             throw new IllegalStateException("this " + kind() + " was deleted");
         }

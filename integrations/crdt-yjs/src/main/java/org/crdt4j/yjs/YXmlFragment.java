@@ -19,10 +19,10 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
         return "XML fragment";
     }
 
-    /** Returns the content as XML; text is wrapped in an element for each of its attributes. */
+    /** Returns the content as XML; text is wrapped in an element for each of its attributes. Names are escaped, but any is possible: it is no safe HTML. */
     @Override
     public final String value() {
-        return (String) super.value();
+        return XmlWriter.of(branch, 0);
     }
 
     /** Returns the number of children. */
@@ -31,24 +31,46 @@ public sealed class YXmlFragment extends YType permits YXmlElement {
     }
 
     /**
-     * Returns a child.
+     * Returns a child. One that is no shared type comes in one that cannot be edited: a character, which Yjs 14 keeps directly in elements, in
+     * a {@link YText}; a document in a {@link YMap} with its {@code guid}; any other value in a {@link YArray}. See {@link #asText}.
      *
-     * @return a {@link YXmlElement} or a {@link YText}
+     * @return usually a {@link YXmlElement} or a {@link YText}
      */
     public final YType get(int index) {
-        return (YType) Objects.requireNonNull(YArray.elementAt(branch, index));
+        Objects.checkIndex(index, branch.length);
+        Blocks.Place place = branch.blocks().before(index + 1);
+        return child(place.item(), place.offset() - 1);
+    }
+
+    private YType child(Item item, int offset) {
+        if (item.kind == Item.TYPE) {
+            return of(item.branch());
+        }
+        int kind = item.kind == Item.TEXT ? Branch.TEXT : item.kind == Item.DOCUMENT ? Branch.MAP : Branch.ARRAY;
+        Branch standIn = new Branch(branch.store, kind, null);
+        standIn.isStandIn = true;
+        Item only = new Item(item.client, item.clock + offset, item.kind, 1, item.part(offset, offset + 1));
+        only.parent = standIn;
+        if (item.content instanceof Item.Guest guest) {
+            only.content = guest.guid();
+            standIn.setLatest("guid", only);
+        } else {
+            standIn.start = only;
+            standIn.length = 1;
+        }
+        return of(standIn);
     }
 
     /**
-     * Returns all children.
+     * Returns all children, as {@link #get} does.
      *
      * @return a copy of the list
      */
     public final List<YType> children() {
         List<YType> children = new ArrayList<>();
         for (Item item = branch.start; item != null; item = item.right) {
-            if (item.visible() > 0 && item.kind == Item.TYPE) {
-                children.add(of(item.branch()));
+            for (int offset = 0; offset < item.visible(); offset++) {
+                children.add(child(item, offset));
             }
         }
         return Collections.unmodifiableList(children);

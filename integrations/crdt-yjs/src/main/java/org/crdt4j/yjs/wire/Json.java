@@ -25,7 +25,12 @@ public final class Json {
 
     /** Parses a value; invalid JSON is refused. */
     public static @Nullable Object read(String json) {
-        return new JsonParser(json).parse();
+        return read(json, Values.DEPTH);
+    }
+
+    /** Parses a value with at most so many levels. */
+    public static @Nullable Object read(String json, int levels) {
+        return new JsonParser(json, levels).parse();
     }
 
     private static void write(@Nullable Object value, StringBuilder out) {

@@ -19,9 +19,11 @@ final class JsonParser {
     private static final String OF_NUMBERS = "+-.0123456789eE";
 
     private final String json;
+    private final int levels;
     private int at;
 
-    JsonParser(String json) {
+    JsonParser(String json, int levels) {
+        this.levels = levels;
         this.json = json;
     }
 
@@ -43,8 +45,8 @@ final class JsonParser {
     }
 
     private @Nullable Object value(int depth) {
-        if (depth > Values.DEPTH) {
-            throw corrupt("JSON with more than " + Values.DEPTH + " levels");
+        if (depth > levels) {
+            throw corrupt("JSON with more than " + levels + " levels");
         }
         return switch (next()) {
             case '"' -> string();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.wire;
 
-import static org.crdt4j.yjs.wire.ByteInput.corrupt;
-
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +8,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import static org.crdt4j.yjs.wire.ByteInput.corrupt;
+
 
 /**
  * The Java representation of JavaScript values: null, {@link #UNDEFINED}, {@code Boolean}, {@code Integer} for whole numbers of 32 bits,
@@ -123,10 +125,21 @@ public final class Values {
 
     /** Returns whether two values are equal for applications. */
     public static boolean same(@Nullable Object one, @Nullable Object other) {
+        if (Objects.equals(one, other)) {
+            return true;
+        }
         if (one instanceof byte[] left && other instanceof byte[] right) {
             return Arrays.equals(left, right);
         }
-        return one == null ? other == null : one.equals(other);
+        if (one instanceof List<?> left && other instanceof List<?> right) {
+            return left.size() == right.size()
+                    && IntStream.range(0, left.size()).allMatch(i -> same(left.get(i), right.get(i)));
+        }
+        if (one instanceof Map<?, ?> left && other instanceof Map<?, ?> right) {
+            return left.keySet().equals(right.keySet())
+                    && left.keySet().stream().allMatch(key -> same(left.get(key), right.get(key)));
+        }
+        return false;
     }
 
     /** Converts a value for applications: undefined becomes null. */
