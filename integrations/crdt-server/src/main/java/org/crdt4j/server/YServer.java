@@ -123,6 +123,12 @@ public final class YServer implements AutoCloseable {
             return this;
         }
 
+        /** Turns garbage collection off, so that browsers can open their snapshots, see {@link YEditors.Builder#keepDeleted}. */
+        public Builder keepDeleted() {
+            editors.keepDeleted();
+            return this;
+        }
+
         /** Sets the listener for the stateless messages of Hocuspocus providers. */
         public Builder onStateless(Consumer<? super YMessage> listener) {
             editors.onStateless(listener);

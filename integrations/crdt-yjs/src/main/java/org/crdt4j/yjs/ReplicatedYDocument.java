@@ -25,6 +25,7 @@ public final class ReplicatedYDocument {
     private final ReplicatedOperations<OperationDocument, Encoded, YChange> operations;
 
     private final int steps;
+    private final boolean isKeeping;
 
     /* the replica, space or transaction of the handle */
     private final ReplicaObjects owner;
@@ -45,11 +46,13 @@ public final class ReplicatedYDocument {
             ReplicatedOperations<OperationDocument, Encoded, YChange> operations,
             ReplicaObjects owner,
             int steps,
+            boolean isKeeping,
             OptionalLong generation) {
         this.owner = owner;
         this.generation = generation;
         this.operations = operations;
         this.steps = steps;
+        this.isKeeping = isKeeping;
     }
 
     /**
@@ -69,7 +72,7 @@ public final class ReplicatedYDocument {
      */
     public static ReplicatedYDocument of(ReplicaObjects replica, String name) {
         return new ReplicatedYDocument(
-                replica.operations(name, OperationDocument.TYPE), replica, 0, OptionalLong.empty());
+                replica.operations(name, OperationDocument.TYPE), replica, 0, false, OptionalLong.empty());
     }
 
     /**
@@ -83,7 +86,17 @@ public final class ReplicatedYDocument {
         if (newSteps < 1) {
             throw new IllegalArgumentException("steps must be positive: " + newSteps);
         }
-        return new ReplicatedYDocument(operations, owner, newSteps, generation);
+        return new ReplicatedYDocument(operations, owner, newSteps, isKeeping, generation);
+    }
+
+    /**
+     * Returns a handle whose first change also makes the document {@linkplain YDocument#keepDeleted keep its deleted content}, at all
+     * replicas and for good.
+     *
+     * @return a handle of the same document
+     */
+    public ReplicatedYDocument keepingDeleted() {
+        return new ReplicatedYDocument(operations, owner, steps, true, generation);
     }
 
     /**
@@ -93,7 +106,7 @@ public final class ReplicatedYDocument {
      * @return a handle of the same document
      */
     public ReplicatedYDocument untilDeleted() {
-        return new ReplicatedYDocument(operations, owner, steps, OptionalLong.of(generation()));
+        return new ReplicatedYDocument(operations, owner, steps, isKeeping, OptionalLong.of(generation()));
     }
 
     /**
@@ -145,7 +158,12 @@ public final class ReplicatedYDocument {
                                 .store
                                 .continueAs(ClientNames.lasting(identity, name(), operations.generation())));
             }
-            return document.edit(edits, steps);
+            return document.edit(present -> {
+                edits.accept(present);
+                if (isKeeping && !present.store.transaction.isEmpty()) {
+                    present.keepDeleted();
+                }
+            }, steps);
         });
     }
 
@@ -170,6 +188,9 @@ public final class ReplicatedYDocument {
     @InternalApi
     public boolean apply(byte[] update, Runnable accepted) {
         byte[] copy = update.clone();
+        if (isKeeping && read(present -> !present.keepsDeleted() && present.isNews(copy))) {
+            update(YDocument::keepDeleted);
+        }
         return make(document -> {
             Encoded operation = document.receive(copy);
             if (operation != null) {
@@ -186,7 +207,7 @@ public final class ReplicatedYDocument {
      */
     public boolean applyV2(byte[] update) {
         YDocument converted = new YDocument();
-        converted.store.isCollecting = !read(YDocument::keepsDeleted);
+        converted.store.isCollecting = !isKeeping && !read(YDocument::keepsDeleted);
         converted.applyV2(update);
         return apply(converted.encode());
     }

@@ -41,6 +41,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     private YEditors(Builder settings, Function<? super YRequest, ? extends @Nullable YGrant> access) {
         this.shelf = settings.shelves.apply(settings);
         this.rooms = shelf.rooms();
+        this.rooms.isKeepingDeleted = settings.isKeepingDeleted;
         this.prefix = settings.prefix;
         this.access = access;
         this.onStateless = settings.onStateless;
@@ -68,7 +69,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
      * @throws IllegalArgumentException if it is empty, not printable, or has more than 200 characters with the prefix
      */
     public ReplicatedYDocument document(String name) {
-        return shelf.document(checkName(name));
+        return rooms.configured(shelf.document(checkName(name)));
     }
 
     /** Returns how many editors have a document open at this process. */
@@ -171,6 +172,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         private Consumer<? super YMessage> onStateless = message -> {};
         private YLimits limits = YLimits.defaults();
         private String prefix = "doc/";
+        private boolean isKeepingDeleted;
 
         /* set by tests */
         LongSupplier nanoTime = YEndpoint.CLOCK;
@@ -200,6 +202,15 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         public Builder prefix(String newPrefix) {
             Store.checkName(newPrefix + "x");
             prefix = Objects.requireNonNull(newPrefix, "prefix");
+            return this;
+        }
+
+        /**
+         * Turns garbage collection off, like {@code gc: false}, so that browsers can open their snapshots. It holds for each document from its
+         * next change on, see {@link ReplicatedYDocument#keepingDeleted}.
+         */
+        public Builder keepDeleted() {
+            isKeepingDeleted = true;
             return this;
         }
 
