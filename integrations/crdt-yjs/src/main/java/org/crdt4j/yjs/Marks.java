@@ -9,13 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies local changes of text attributes, within a transaction. An attribute is in effect from its mark to the next mark of the same
- * name.
+ * name. The edits of one instance must go from left to right.
  */
 final class Marks {
 
     private final Store store;
     private final Branch branch;
     private final Editing editing;
+
+    /* where the previous edit began, and the attributes there; so a series of edits passes the text once */
+    private @Nullable Item passed;
+    private Map<String, @Nullable Object> attributesThere = Map.of();
 
     Marks(Branch branch) {
         this.store = branch.store;
@@ -33,7 +37,21 @@ final class Marks {
     }
 
     private Map<String, @Nullable Object> attributesAfter(@Nullable Item item) {
-        return branch.hasMarks ? branch.blocks().attributesAfter(item) : new LinkedHashMap<>();
+        if (!branch.hasMarks) {
+            return new LinkedHashMap<>();
+        }
+        Item at = passed;
+        if (at == null) {
+            attributesThere = branch.blocks().attributesAfter(item);
+        }
+        while (at != null && at != item) {
+            at = Objects.requireNonNull(at.right);
+            if (at.isActiveMark()) {
+                set(attributesThere, at.mark().name(), at.mark().value());
+            }
+        }
+        passed = item;
+        return new LinkedHashMap<>(attributesThere);
     }
 
     /** Inserts text, an embedded value or a shared type, with exactly these attributes. */

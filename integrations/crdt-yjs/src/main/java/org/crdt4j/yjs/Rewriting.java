@@ -62,12 +62,13 @@ final class Rewriting {
         Row present = new Row(branch);
         Row wanted = new Row(model);
         int[] partners = Pairing.of(present, wanted, fingerprints, isEdited);
+        Marks marks = new Marks(branch);
         int next = 0; // the first present element that is neither kept nor deleted yet
         for (int at = 0; at < wanted.size(); ) {
             int index = partners[at];
             int count;
             if (index < 0) {
-                count = insert(branch, wanted, at, partners, depth);
+                count = insert(branch.store, marks, wanted, at, partners, depth);
             } else {
                 new Editing(branch).delete(at, index - next);
                 count = 1;
@@ -77,7 +78,7 @@ final class Rewriting {
                         && Values.same(wanted.marks(at + count), wanted.marks(at))) {
                     count++;
                 }
-                format(branch, at, count, present.marks(index), wanted.marks(at));
+                format(marks, at, count, present.marks(index), wanted.marks(at));
                 for (int i = 0; i < count; i++) {
                     if (wanted.item(at + i).kind == Item.TYPE) {
                         all(present.item(index + i).branch(), wanted.item(at + i).branch(), depth + 1);
@@ -96,15 +97,15 @@ final class Rewriting {
     }
 
     /* Inserts the next wanted elements of one item; returns their number. */
-    private int insert(Branch branch, Row wanted, int at, int[] partners, int depth) {
+    private int insert(Store store, Marks marks, Row wanted, int at, int[] partners, int depth) {
         Item item = wanted.item(at);
         int from = wanted.offset(at);
         int count = 1;
         while (from + count < item.length && partners[at + count] < 0) {
             count++;
         }
-        Object content = copy(item, from, from + count, branch.store);
-        new Marks(branch).insert(at, item.kind, count, content, wanted.marks(at));
+        Object content = copy(item, from, from + count, store);
+        marks.insert(at, item.kind, count, content, wanted.marks(at));
         if (content instanceof Branch inside) {
             all(inside, item.branch(), depth + 1);
         }
@@ -116,7 +117,7 @@ final class Rewriting {
     }
 
     private static void format(
-            Branch branch,
+            Marks marks,
             int position,
             int count,
             Map<String, @Nullable Object> present,
@@ -126,7 +127,7 @@ final class Rewriting {
         changes.putAll(wanted);
         changes.entrySet().removeIf(change -> Values.same(change.getValue(), present.get(change.getKey())));
         if (!changes.isEmpty()) {
-            new Marks(branch).format(position, count, changes);
+            marks.format(position, count, changes);
         }
     }
 }

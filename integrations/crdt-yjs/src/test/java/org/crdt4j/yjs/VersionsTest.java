@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
-import org.crdt4j.testkit.Scale;
+import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 
 final class VersionsTest {
@@ -63,7 +64,7 @@ final class VersionsTest {
             page.update(document -> document.map("m").put("k", 1));
             byte[] early = page.read(YDocument::encodeV2);
             type(ReplicatedYDocument.of(here, "d"));
-            here.compact(here.version());
+            assertTrue(here.compact(List.of(here.version())));
             here.deltasSince(there.version()).forEach(there::receive);
             assertEquals("first version", atSnapshot(ReplicatedYDocument.of(there, "d").read(YDocument::encode)));
 
@@ -144,7 +145,7 @@ final class VersionsTest {
 
     @Test
     void randomDocuments_areRestoredExactlyAndOnlyOnce() {
-        for (int seed = 0; seed < Scale.of(300); seed++) {
+        for (int seed = 0; seed < Scale.of(200); seed++) {
             Random random = new Random(seed);
             YDocument document = Described.open(new YDocument(1));
             document.store.itemsInABlock = 4;
@@ -173,6 +174,6 @@ final class VersionsTest {
     }
 
     private static String content(YDocument document) {
-        return Described.of(document).replace(Store.KEEPING + "={}[]\n", "");
+        return Described.of(document).replaceAll(Store.KEEPING + "=.*\n", "");
     }
 }

@@ -46,7 +46,7 @@ final class Room {
         this.outbox = new Outbox(waiting, () -> end(place.closeCode() == 0 ? YSession.RECONNECT : place.closeCode()));
         this.changes =
                 place.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
-        this.document = place.named().untilDeleted();
+        this.document = rooms.configured(place.named()).untilDeleted();
         this.growth = new Growth(document, rooms.limits.documentBytes());
         this.others = place.onPresence(this::takeFromOthers);
     }

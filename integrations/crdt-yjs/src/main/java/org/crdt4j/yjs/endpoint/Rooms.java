@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.crdt4j.yjs.ReplicatedYDocument;
 import org.jspecify.annotations.Nullable;
 
 /** The documents that are open here. The first editor loads a document, and only those of the same one wait for that. Thread-safe. */
@@ -15,6 +16,10 @@ final class Rooms {
 
     final YLimits limits;
     final LongSupplier nanoTime;
+
+    /** Set before the first room is opened. */
+    volatile boolean isKeepingDeleted;
+
     private final Function<String, Place> places;
     private final Map<String, CompletableFuture<Room>> byName = new ConcurrentHashMap<>();
 
@@ -25,6 +30,11 @@ final class Rooms {
         this.places = places;
         this.limits = limits;
         this.nanoTime = nanoTime;
+    }
+
+    /** Returns a handle with the settings for all documents. */
+    ReplicatedYDocument configured(ReplicatedYDocument document) {
+        return isKeepingDeleted ? document.keepingDeleted() : document;
     }
 
     /** Adds a session to the room of a document, which is opened if necessary. */

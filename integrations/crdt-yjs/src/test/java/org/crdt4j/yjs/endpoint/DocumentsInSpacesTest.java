@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,23 @@ final class DocumentsInSpacesTest {
         first.line().mend();
         ann.connect(dublin);
         ann.saved();
+    }
+
+    @Test
+    void keptDocument_isRestoredForConnectedEditors() {
+        YEditors keeping = YEditors.builder(first.spaces()).access(request -> YGrant.write("ann")).keepDeleted().build();
+        Page ann = open(keeping, "ann");
+        assertFalse(keeping.document("notes").read(YDocument::keepsDeleted));
+        ann.type("Hello");
+        ann.saved();
+        var history = first.spaces().space(SPACE).history();
+        history.label("greeting");
+        dublin.document("notes").update(document -> document.text("notes").delete(0, 5));
+        ann.until(() -> ann.text().isEmpty());
+        byte[] state = dublin.document("notes").read(YDocument::encode);
+        assertTrue(new String(state, StandardCharsets.ISO_8859_1).contains("Hello"));
+        history.restore(history.at("greeting"));
+        ann.until(() -> ann.text().equals("Hello"));
     }
 
     @Test
