@@ -54,7 +54,11 @@ final class YjsDocumentsTest {
 
     @Test
     void versions() {
-        try (Spaces spaces = Spaces.builder("ann").store(new MemoryStore()).type(ReplicatedYDocument.type()).keepHistory().open()) {
+        try (Spaces spaces = Spaces.builder("ann")
+                .store(new MemoryStore())
+                .type(ReplicatedYDocument.type())
+                .keepHistory()
+                .open()) {
             // snippet: yjs-versions
             Space space = spaces.space("doc/minutes");
             ReplicatedYDocument page = ReplicatedYDocument.of(space, "document");

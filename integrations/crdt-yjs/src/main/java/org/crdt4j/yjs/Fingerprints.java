@@ -14,7 +14,7 @@ final class Fingerprints {
     /* a peer can nest types to any depth, and that must not prevent their removal */
     private static final int DEPTH = 100;
 
-    private final Map<Branch, Integer> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Branch, Integer> known = new IdentityHashMap<>();
 
     /** Returns the hash of a stored value or a shared type. */
     int of(@Nullable Object content) {

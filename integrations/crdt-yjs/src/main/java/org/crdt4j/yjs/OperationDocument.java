@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A document as an operation-based object; its operations and states are updates. Three numberings are used independently: the replica's
  * events determine what a node lacks, operations are delivered in causal order, and updates contain the clocks of Yjs.
  */
-final class OperationDocument implements OpCrdt<Encoded, DocumentState, YChange>, Restorable.ByOperations<OperationDocument, Encoded> {
+final class OperationDocument
+        implements OpCrdt<Encoded, DocumentState, YChange>, Restorable.ByOperations<OperationDocument, Encoded> {
 
     static final OpType<OperationDocument, Encoded, DocumentState> TYPE = new OpType<>(
             "yjs-document", DocumentState.EMPTY, OperationDocument::new, Encoded.FORMAT, DocumentState.FORMAT);

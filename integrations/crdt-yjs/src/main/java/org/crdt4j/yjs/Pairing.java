@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -98,7 +97,7 @@ final class Pairing {
             return;
         }
         Store store = present.item(0).parent().store;
-        Map<Item, Integer> starts = new IdentityHashMap<>();
+        IdentityHashMap<Item, Integer> starts = new IdentityHashMap<>();
         for (int index = 0; index < present.size(); index += present.item(index).length) {
             starts.put(present.item(index), index);
         }

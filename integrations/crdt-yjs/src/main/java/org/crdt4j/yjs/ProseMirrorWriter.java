@@ -150,7 +150,7 @@ final class ProseMirrorWriter {
         if (attributes != null && !(attributes instanceof Map)) {
             throw new IllegalArgumentException("'attrs' of " + type(node) + " must be an object");
         }
-        return attributes == null ? Map.of() : (Map<String, @Nullable Object>) attributes;
+        return (Map<String, @Nullable Object>) (attributes == null ? Map.of() : attributes);
     }
 
     @SuppressWarnings("unchecked") // each element is checked

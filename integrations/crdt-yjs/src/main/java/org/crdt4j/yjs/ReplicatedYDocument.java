@@ -158,12 +158,14 @@ public final class ReplicatedYDocument {
                                 .store
                                 .continueAs(ClientNames.lasting(identity, name(), operations.generation())));
             }
-            return document.edit(present -> {
-                edits.accept(present);
-                if (isKeeping && !present.store.transaction.isEmpty()) {
-                    present.keepDeleted();
-                }
-            }, steps);
+            return document.edit(
+                    present -> {
+                        edits.accept(present);
+                        if (isKeeping && !present.store.transaction.isEmpty()) {
+                            present.keepDeleted();
+                        }
+                    },
+                    steps);
         });
     }
 

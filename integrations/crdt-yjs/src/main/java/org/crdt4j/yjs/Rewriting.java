@@ -81,16 +81,24 @@ final class Rewriting {
                 format(marks, at, count, present.marks(index), wanted.marks(at));
                 for (int i = 0; i < count; i++) {
                     if (wanted.item(at + i).kind == Item.TYPE) {
-                        all(present.item(index + i).branch(), wanted.item(at + i).branch(), depth + 1);
+                        all(
+                                present.item(index + i).branch(),
+                                wanted.item(at + i).branch(),
+                                depth + 1);
                     }
                 }
                 next = index + count;
             }
             at += count;
         }
-        if (isEdited && wanted.size() == 0 && branch.hasName() && present.size() == 1
-                && present.item(0).content instanceof Branch text && text.kind == Branch.XML_TEXT) {
-            new Editing(text).delete(0, text.length); // editors keep the empty text of a paragraph: someone may be typing in it
+        if (isEdited
+                && wanted.size() == 0
+                && branch.hasName()
+                && present.size() == 1
+                && present.item(0).content instanceof Branch text
+                && text.kind == Branch.XML_TEXT) {
+            new Editing(text)
+                    .delete(0, text.length); // editors keep the empty text of a paragraph: someone may be typing in it
         } else {
             new Editing(branch).delete(wanted.size(), present.size() - next);
         }

@@ -78,7 +78,8 @@ final class Structure {
         return attributed("ops", Collections.unmodifiableList(parts), entries(branch, depth));
     }
 
-    private static Map<String, Object> attributed(String key, Object content, Map<String, ? extends @Nullable Object> attributes) {
+    private static Map<String, Object> attributed(
+            String key, Object content, Map<String, ? extends @Nullable Object> attributes) {
         Map<String, Object> part = new LinkedHashMap<>();
         part.put(key, content);
         if (!attributes.isEmpty()) {

@@ -68,7 +68,8 @@ public abstract sealed class YType permits YText, YArray, YMap, YXmlFragment {
 
     void edit(Runnable edits) {
         if (branch.isStandIn) {
-            throw new IllegalStateException("this child is no shared type: edit it through asText() or asArray() of its parent");
+            throw new IllegalStateException(
+                    "this child is no shared type: edit it through asText() or asArray() of its parent");
         }
         if (isDeleted()) {
             throw new IllegalStateException("this " + kind() + " was deleted");

@@ -54,8 +54,11 @@ final class EditorContentTest {
     void nodesOfYjs14_areReadAndEdited() {
         YDocument document = Stored.document("fourteen");
         assertEquals(
-                Map.of("page", "<paragraph>Hello <bold>you</bold></paragraph>",
-                        "tasks", List.of(Map.of("title", "Buy milk", "tags", List.of("shop", 2), "note", "today"))),
+                Map.of(
+                        "page",
+                        "<paragraph>Hello <bold>you</bold></paragraph>",
+                        "tasks",
+                        List.of(Map.of("title", "Buy milk", "tags", List.of("shop", 2), "note", "today"))),
                 document.value());
         YMap task = ((YType) document.array("tasks").get(0)).asMap();
         ((YType) task.get("tags")).asArray().add(true);
@@ -66,10 +69,13 @@ final class EditorContentTest {
         document.onChange(changes::add);
         paragraph.asText().insert(0, "Oh! ");
         assertEquals("Oh! Hello you", paragraph.asText().value());
-        assertEquals("Oh! ", changes.get(0).types().get(0).text().text().splices().get(0).inserted());
+        assertEquals(
+                "Oh! ",
+                changes.get(0).types().get(0).text().text().splices().get(0).inserted());
         assertEquals(paragraph.size(), paragraph.children().size());
         assertEquals("h", paragraph.get(1).value());
-        assertThrows(IllegalStateException.class, () -> paragraph.get(1).asText().insert(0, "lost"));
+        assertThrows(
+                IllegalStateException.class, () -> paragraph.get(1).asText().insert(0, "lost"));
     }
 
     @Test

@@ -21,7 +21,11 @@ final class ProseMirrorJsonTest {
     private static String page(String... paragraphs) {
         List<Object> content = new ArrayList<>();
         for (String text : paragraphs) {
-            content.add(Map.of("type", "paragraph", "content", text.isEmpty() ? List.of() : List.of(Map.of("type", "text", "text", text))));
+            content.add(Map.of(
+                    "type",
+                    "paragraph",
+                    "content",
+                    text.isEmpty() ? List.of() : List.of(Map.of("type", "text", "text", text))));
         }
         return Json.write(Map.of("type", "doc", "content", content));
     }
@@ -30,7 +34,10 @@ final class ProseMirrorJsonTest {
     private static Object normal(Object node) {
         Map<Object, Object> normal = new LinkedHashMap<>((Map<?, ?>) node);
         normal.computeIfPresent("marks", (key, marks) -> Set.copyOf((List<?>) marks));
-        normal.computeIfPresent("content", (key, all) -> ((List<?>) all).stream().map(ProseMirrorJsonTest::normal).toList());
+        normal.computeIfPresent(
+                "content",
+                (key, all) -> ((List<?>) all)
+                        .stream().map(ProseMirrorJsonTest::normal).toList());
         normal.computeIfPresent("attrs", (key, all) -> {
             Map<?, ?> attributes = new LinkedHashMap<>((Map<?, ?>) all);
             attributes.values().removeIf(Objects::isNull);
@@ -84,8 +91,16 @@ final class ProseMirrorJsonTest {
         YDocument document = Stored.document("tiptap", "update");
         byte[] before = document.encode();
         String start = "{\"type\":\"doc\",\"content\":";
-        for (String json : List.of("", "[]", "{}", "[".repeat(100_000), start + "[1]}", start + "{}}", start + "[{\"type\":\"text\"}]}",
-                start + "[{\"type\":\"p\",\"attrs\":[]}]}", start + "[{\"type\":\"text\",\"text\":\"a\",\"marks\":[{}]}]}")) {
+        for (String json : List.of(
+                "",
+                "[]",
+                "{}",
+                "[".repeat(100_000),
+                start + "[1]}",
+                start + "{}}",
+                start + "[{\"type\":\"text\"}]}",
+                start + "[{\"type\":\"p\",\"attrs\":[]}]}",
+                start + "[{\"type\":\"text\",\"text\":\"a\",\"marks\":[{}]}]}")) {
             assertThrows(IllegalArgumentException.class, () -> ProseMirrorJson.write(document.xml("default"), json));
         }
         assertArrayEquals(before, document.encode());
@@ -93,7 +108,8 @@ final class ProseMirrorJsonTest {
 
     @Test
     void deepLists_areWrittenAndRead() {
-        String json = "{\"type\":\"doc\",\"content\":[" + "{\"type\":\"li\",\"content\":[".repeat(400) + "{\"type\":\"p\"}" + "]}".repeat(401);
+        String json = "{\"type\":\"doc\",\"content\":[" + "{\"type\":\"li\",\"content\":[".repeat(400)
+                + "{\"type\":\"p\"}" + "]}".repeat(401);
         YXmlFragment page = new YDocument().xml("p");
         ProseMirrorJson.write(page, json);
         assertEquals(json, ProseMirrorJson.read(page));

@@ -12,11 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.crdt4j.house.Scale;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.MemoryStore;
-import org.crdt4j.house.Scale;
 import org.junit.jupiter.api.Test;
 
 final class VersionsTest {
@@ -26,11 +26,17 @@ final class VersionsTest {
     }
 
     private static Spaces spaces(String name, MemoryStore store) {
-        return Spaces.builder(name).store(store).type(ReplicatedYDocument.type()).keepHistory().open();
+        return Spaces.builder(name)
+                .store(store)
+                .type(ReplicatedYDocument.type())
+                .keepHistory()
+                .open();
     }
 
     private static String atSnapshot(byte[] update) {
-        return YSnapshots.restore(update, Stored.bytes("snapshot", "snapshot")).text("notes").value();
+        return YSnapshots.restore(update, Stored.bytes("snapshot", "snapshot"))
+                .text("notes")
+                .value();
     }
 
     private static void type(ReplicatedYDocument page) {
@@ -43,7 +49,8 @@ final class VersionsTest {
         MemoryStore store = new MemoryStore();
         try (Spaces first = spaces("first", store)) {
             Space space = first.space("s");
-            space.confirm(() -> type(ReplicatedYDocument.of(space, "d").keepingDeleted())).join();
+            space.confirm(() -> type(ReplicatedYDocument.of(space, "d").keepingDeleted()))
+                    .join();
         }
         for (int reload = 0; reload < 2; reload++) {
             try (Spaces later = spaces("later", store)) {
@@ -57,7 +64,8 @@ final class VersionsTest {
 
     @Test
     void deletedContent_survivesCompactionAndJoinedStates() {
-        try (Replica here = replica("here"); Replica there = replica("there")) {
+        try (Replica here = replica("here");
+                Replica there = replica("there")) {
             ReplicatedYDocument page = ReplicatedYDocument.of(here, "d").keepingDeleted();
             page.update(document -> document.text("nothing"));
             assertFalse(page.read(YDocument::keepsDeleted));
@@ -66,10 +74,13 @@ final class VersionsTest {
             type(ReplicatedYDocument.of(here, "d"));
             assertTrue(here.compact(List.of(here.version())));
             here.deltasSince(there.version()).forEach(there::receive);
-            assertEquals("first version", atSnapshot(ReplicatedYDocument.of(there, "d").read(YDocument::encode)));
+            assertEquals(
+                    "first version",
+                    atSnapshot(ReplicatedYDocument.of(there, "d").read(YDocument::encode)));
 
             DocumentState joined = new DocumentState(page.read(YDocument::encodeV2)).join(new DocumentState(early));
-            ReplicatedYDocument imported = ReplicatedYDocument.of(there, "imported").keepingDeleted();
+            ReplicatedYDocument imported =
+                    ReplicatedYDocument.of(there, "imported").keepingDeleted();
             imported.applyV2(joined.update());
             assertEquals("first version", atSnapshot(imported.read(YDocument::encode)));
         }
@@ -78,10 +89,12 @@ final class VersionsTest {
     @Test
     void markOfAFailedUpdate_isRolledBack() {
         YDocument document = new YDocument();
-        assertThrows(IndexOutOfBoundsException.class, () -> document.update(() -> {
-            document.keepDeleted();
-            document.text("t").delete(0, 1);
-        }));
+        assertThrows(
+                IndexOutOfBoundsException.class,
+                () -> document.update(() -> {
+                    document.keepDeleted();
+                    document.text("t").delete(0, 1);
+                }));
         assertFalse(document.keepsDeleted());
     }
 
@@ -125,7 +138,9 @@ final class VersionsTest {
             space.history().label("shared");
             page.update(document -> document.map("m").put("k", "a"));
             space.history().restore(space.history().at("shared"));
-            assertEquals(YText.class, page.read(document -> document.map("m").get("k").getClass()));
+            assertEquals(
+                    YText.class,
+                    page.read(document -> document.map("m").get("k").getClass()));
         }
     }
 
@@ -152,7 +167,8 @@ final class VersionsTest {
             if (seed % 3 == 0) {
                 document.keepDeleted();
             }
-            YDocument stranger = Described.open(new YDocument(seed % 2 + 1)); // also with the same IDs for other content
+            YDocument stranger =
+                    Described.open(new YDocument(seed % 2 + 1)); // also with the same IDs for other content
             List<YDocument> versions = new ArrayList<>(List.of(stranger));
             for (int step = 0; step < 40; step++) {
                 RandomEdits.make(document, random);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.wire;
 
+import static org.crdt4j.yjs.wire.ByteInput.corrupt;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,8 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import static org.crdt4j.yjs.wire.ByteInput.corrupt;
-
 
 /**
  * The Java representation of JavaScript values: null, {@link #UNDEFINED}, {@code Boolean}, {@code Integer} for whole numbers of 32 bits,

@@ -108,7 +108,10 @@ final class DocumentsInSpacesTest {
 
     @Test
     void keptDocument_isRestoredForConnectedEditors() {
-        YEditors keeping = YEditors.builder(first.spaces()).access(request -> YGrant.write("ann")).keepDeleted().build();
+        YEditors keeping = YEditors.builder(first.spaces())
+                .access(request -> YGrant.write("ann"))
+                .keepDeleted()
+                .build();
         Page ann = open(keeping, "ann");
         assertFalse(keeping.document("notes").read(YDocument::keepsDeleted));
         ann.type("Hello");
