@@ -33,6 +33,7 @@ final class CommandHelp {
                     payments        confirmations of payments by several services
                     ride            positions of vehicles at three dispatch centres
                     editor          one text in several browser windows; takes --port PORT and --serve, and no --out
+                    offline         shopping lists on two devices and a server, on one page; takes the options of editor
                     sql             the warehouse in spaces on SQLite; --jdbc URL takes your PostgreSQL, and leaves its tables there
                     kafka           the warehouse over a broker of Apache Kafka, which it starts; --bootstrap HOST:PORT takes one of yours,
                                     and --measure speed or --measure size measures instead

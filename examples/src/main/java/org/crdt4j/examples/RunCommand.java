@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.crdt4j.examples.editor.EditorCommand;
 import org.crdt4j.examples.feed.FeedCommand;
+import org.crdt4j.examples.offline.OfflineCommand;
 import org.crdt4j.examples.payments.PaymentsCommand;
 import org.crdt4j.examples.ride.RideCommand;
 import org.crdt4j.examples.warehouse.KafkaWarehouseCommand;
@@ -26,6 +27,9 @@ final class RunCommand {
 
     /** The example without recorded data: users type into it. */
     private static final String EDITOR = "editor";
+
+    /** A server and two clients on one page. */
+    private static final String OFFLINE = "offline";
 
     /** The warehouse with its books on Kafka. */
     private static final String KAFKA = "kafka";
@@ -58,6 +62,9 @@ final class RunCommand {
         if (options.get(0).equals(EDITOR)) {
             return EditorCommand.demo(options.subList(1, options.size()), out, err);
         }
+        if (options.get(0).equals(OFFLINE)) {
+            return OfflineCommand.demo(options.subList(1, options.size()), out, err);
+        }
         if (options.get(0).equals(KAFKA)) {
             return KafkaWarehouseCommand.demo(options.subList(1, options.size()), out, err);
         }
@@ -79,7 +86,7 @@ final class RunCommand {
     /** Appends the names of the examples to a usage line. */
     static String named(String options) {
         return options + "; NAME is one of " + String.join(", ", SYSTEMS.keySet())
-                + (options.contains(DEMO_OPTIONS) ? ", " + SQL + ", " + KAFKA + ", or " + EDITOR : "");
+                + (options.contains(DEMO_OPTIONS) ? ", " + SQL + ", " + KAFKA + ", " + OFFLINE + ", or " + EDITOR : "");
     }
 
     private static int usage(String command, PrintStream err) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.examples.editor;
+package org.crdt4j.examples.page;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises requests of pages that were served from this machine. A browser here may also have foreign pages open. */
-final class Loopback {
+public final class Loopback {
 
     private static final Set<String> HOSTS = Set.of("127.0.0.1", "localhost", "[::1]");
     private static final String HTTP = "http://";
@@ -17,12 +17,13 @@ final class Loopback {
      * Returns whether a request comes from a page of this machine. This prevents DNS rebinding: a foreign page whose host name resolves to
      * this address sends that name in Host and Origin.
      */
-    static boolean isLocal(HttpExchange exchange) {
+    public static boolean isLocal(HttpExchange exchange) {
         String origin = exchange.getRequestHeaders().getFirst("Origin");
         return isHost(exchange.getRequestHeaders().getFirst("Host")) && (origin == null || isOrigin(origin));
     }
 
-    static boolean isOrigin(@Nullable String origin) {
+    /** {@return whether the header Origin names a page of this machine} */
+    public static boolean isOrigin(@Nullable String origin) {
         return origin != null && origin.startsWith(HTTP) && isHost(origin.substring(HTTP.length()));
     }
 

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.offline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Tag("slow")
+@Timeout(300)
+final class OfflineCommandTest {
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @Test
+    void printsItsAddress_andEndsWithItsInput() {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        assertEquals(0, OfflineCommand.demo(List.of("--port", "0"), new ByteArrayInputStream(new byte[1]), out, out));
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("http://127.0.0.1:"));
+        assertEquals(2, OfflineCommand.demo(List.of("--port", "many"), out, out));
+    }
+
+    @Test
+    void foreignPagesAndBadRequests_areRefused() throws Exception {
+        try (Family family = new Family();
+                FamilyPage page = new FamilyPage(family, 0)) {
+            String own = page.url().replaceFirst("/$", "");
+            String add = "{'action':'add','user':'Ann','list':'family','item':'Tea'}";
+            assertEquals(403, post(page, "https://example.com", add).statusCode());
+            for (String bad : List.of(
+                    "",
+                    "{",
+                    add.replace("Ann", "Eve"),
+                    add.replace("family", "other"),
+                    add.replace("Tea", " "),
+                    add.replace("Tea", "Tea".repeat(40)),
+                    add.replace("Tea", "Tea".repeat(2_000)),
+                    "{'action':'restore','revision':99}")) {
+                assertEquals(400, post(page, own, bad).statusCode(), bad);
+            }
+            assertFalse(family.view().toString().contains("Tea"));
+            assertTrue(post(page, own, add).body().contains("Tea"));
+        }
+    }
+
+    private HttpResponse<String> post(FamilyPage page, String origin, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(page.url() + "do"))
+                .header("Origin", origin)
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void thePartToCopy_hasFewerThanAHundredLines() throws Exception {
+        Path source = Path.of("src/main/java/org/crdt4j/examples/offline/ShoppingLists.java");
+        assertTrue(Files.readAllLines(source).size() < 100);
+    }
+}
