@@ -50,11 +50,11 @@ final class Engine {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile Store.Subscription hints = () -> {};
 
-    Engine(Settings settings, Store store, ClientHost.@Nullable Remote server) {
+    Engine(Settings settings, Store store, ClientHost.@Nullable Remote server, Threads threads) {
         this.settings = settings;
         this.store = store;
         leases = new Leases(store, settings.lease());
-        threads = new Threads(settings.name());
+        this.threads = threads;
         monitor = new Monitor(settings.onLost(), threads.listeners);
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
@@ -72,6 +72,11 @@ final class Engine {
     void start() {
         threads.start("writer", writer);
         upkeep.start();
+        connect();
+    }
+
+    /** Begins to listen to the store, and to the server of a client. */
+    void connect() {
         hints = store.listen(new Hints());
         if (remote != null) {
             remote.client.start();

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.crdt4j.codec.Codec;
@@ -186,6 +188,11 @@ public final class SpacesBuilder {
      * @throws IllegalStateException if no store is set, or it is not set up
      */
     public Spaces open() {
+        return open((role, pool) -> pool, Engine::start);
+    }
+
+    /** Opens the spaces with a choice of executors, and of the parts that start. */
+    Spaces open(BiFunction<String, Executor, Executor> executors, Consumer<Engine> start) {
         Store given = store;
         if (given == null) {
             throw new IllegalStateException("spaces need a store: call store(...), for example with a JdbcStore");
@@ -203,8 +210,8 @@ public final class SpacesBuilder {
                 new CopyOnWriteArrayList<>(configurations));
         Engine engine = null;
         try {
-            engine = new Engine(settings, given, server);
-            engine.start();
+            engine = new Engine(settings, given, server, new Threads(name, executors));
+            start.accept(engine);
             return new Spaces(engine);
         } catch (RuntimeException | Error failure) {
             if (engine == null) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
@@ -24,21 +27,29 @@ final class Threads {
     private final String name;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-    /* Such a pool adds a thread while another waits for a future, so a callback may wait for a confirmation. */
-    private final ForkJoinPool listenerPool = callbacks("listeners");
-    private final ForkJoinPool receiptPool = callbacks("receipts");
-
-    final Executor listeners = task -> execute(listenerPool, task);
-    final Executor receipts = task -> execute(receiptPool, task);
-    final ExecutorService readers = workers("reader", READERS);
-    final ExecutorService snapshots = workers("snapshots", 1);
-    final ExecutorService sessions = workers("sessions", SESSIONS);
-    final ExecutorService client = workers("client", 1);
+    private final List<ExecutorService> pools = new ArrayList<>();
+    final Executor listeners;
+    final Executor receipts;
+    final Executor readers;
+    final Executor snapshots;
+    final Executor sessions;
+    final Executor client;
     final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
 
-    Threads(String name) {
+    /**
+     * Creates the pools. Their threads start with their first tasks.
+     *
+     * @param choice returns the executor for a role, given its pool; a simulation has its own
+     */
+    Threads(String name, BiFunction<String, Executor, Executor> choice) {
         this.name = name;
+        listeners = choice.apply("listeners", callbacks("listeners"));
+        receipts = choice.apply("receipts", callbacks("receipts"));
+        readers = choice.apply("reader", workers("reader", READERS));
+        snapshots = choice.apply("snapshots", workers("snapshots", 1));
+        sessions = choice.apply("sessions", workers("sessions", SESSIONS));
+        client = choice.apply("client", workers("client", 1));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
@@ -50,12 +61,15 @@ final class Threads {
         }
     }
 
-    private ForkJoinPool callbacks(String role) {
+    /* Such a pool adds a thread while another waits for a future, so a callback may wait for a confirmation. */
+    private Executor callbacks(String role) {
         int threads = Math.max(4, Runtime.getRuntime().availableProcessors());
-        return new ForkJoinPool(threads, pool -> named(new ForkJoinWorkerThread(pool) {}, role), null, true);
+        ForkJoinPool pool = new ForkJoinPool(threads, owner -> named(new ForkJoinWorkerThread(owner) {}, role), null, true);
+        pools.add(pool);
+        return task -> execute(pool, task);
     }
 
-    private ExecutorService workers(String role, int most) {
+    private Executor workers(String role, int most) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 most,
                 most,
@@ -65,6 +79,7 @@ final class Threads {
                 daemons(role),
                 new ThreadPoolExecutor.DiscardPolicy());
         pool.allowCoreThreadTimeOut(true);
+        pools.add(pool);
         return pool;
     }
 
@@ -86,11 +101,6 @@ final class Threads {
     /** Lets the threads end. None is interrupted, since that would break a connection of the application's pool. */
     void close() {
         timer.shutdown();
-        readers.shutdown();
-        snapshots.shutdown();
-        sessions.shutdown();
-        client.shutdown();
-        listenerPool.shutdown();
-        receiptPool.shutdown();
+        pools.forEach(ExecutorService::shutdown);
     }
 }

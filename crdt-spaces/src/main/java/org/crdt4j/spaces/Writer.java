@@ -71,21 +71,38 @@ final class Writer implements Runnable {
     @Override
     public void run() {
         while (awaitWork()) {
-            List<Resident> taken = take();
-            try {
-                write(taken);
-                pauseNanos = MIN_PAUSE_NANOS;
-            } catch (RuntimeException | Error failure) { // the commit is in doubt, and is repeated
-                engine.monitor.commitFailed(failure);
-                taken.forEach(this::request);
-                spacesAtOnce = 1;
+            if (!commit()) {
                 pause();
             }
         }
     }
 
+    /** Commits and renews now, for a caller that takes the place of the thread. */
+    void step() {
+        renewAt = System.nanoTime();
+        boolean unused = commit();
+    }
+
+    private boolean commit() {
+        List<Resident> taken = take();
+        try {
+            write(taken);
+            pauseNanos = MIN_PAUSE_NANOS;
+            return true;
+        } catch (RuntimeException | Error failure) { // the commit is in doubt, and is repeated
+            engine.monitor.commitFailed(failure);
+            taken.forEach(this::request);
+            spacesAtOnce = 1;
+            return false;
+        }
+    }
+
+    synchronized boolean hasWork() {
+        return !due.isEmpty() || suspect != null;
+    }
+
     private synchronized boolean awaitWork() {
-        while (!isClosed && due.isEmpty() && suspect == null && renewAt - System.nanoTime() > 0) {
+        while (!isClosed && !hasWork() && renewAt - System.nanoTime() > 0) {
             waitUntil(renewAt);
         }
         return !isClosed;
