@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+
+/** Virtual time, and all that is due in it. */
+final class Agenda implements InstantSource {
+
+    private record Event(long millis, long number, Runnable task) {}
+
+    private final long seed;
+    private final Queue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::number));
+    private final long start = System.currentTimeMillis();
+    private long now;
+    private long count;
+
+    Agenda(long seed) {
+        this.seed = seed;
+    }
+
+    /** Returns a generator that depends on the time and on who asks, and not on the order in which the product walks its hash tables. */
+    SplittableRandom random(String who) {
+        return new SplittableRandom(seed + 31 * now + ((long) who.hashCode() << 32));
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(start + now);
+    }
+
+    long now() {
+        return now;
+    }
+
+    void after(long millis, Runnable task) {
+        events.add(new Event(now + millis, count++, task));
+    }
+
+    /** Runs a task after a few milliseconds, and now and then much later. */
+    void soon(String who, Runnable task) {
+        SplittableRandom random = random(who);
+        after(1 + random.nextInt(random.nextInt(20) == 0 ? 400 : 8), task);
+    }
+
+    void pass(long millis, Runnable afterEach) {
+        long end = now + millis;
+        afterEach.run();
+        while (!events.isEmpty() && events.element().millis <= end) {
+            Event next = events.remove();
+            now = next.millis;
+            next.task.run();
+            afterEach.run();
+        }
+        now = end;
+    }
+
+    /** Runs tasks in order, each after a delay. */
+    final class Lane implements Executor {
+
+        private final Deque<Runnable> tasks = new ArrayDeque<>();
+        private final String name;
+        private boolean hurries;
+
+        Lane(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+            if (hurries) {
+                hurries = false;
+                while (!tasks.isEmpty()) {
+                    next();
+                }
+            } else {
+                soon(name, this::next);
+            }
+        }
+
+        private void next() {
+            if (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
+
+        /** Runs the next task at once, after those before it, since its caller will wait for it. */
+        void hurry() {
+            hurries = true;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.crdt4j.house.Scale;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Clients, servers and their stores on virtual time, against a {@link Model}. {@code -Dseed=N} runs one story, and one that fails leaves its trace in {@code target/simulation}. The seed
+ * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
+ */
+@Tag("slow")
+final class ClientsSimulationTest {
+
+    private static final int STEPS = 120;
+    private static final Path TRACES = Path.of("target", "simulation");
+
+    private final Logger log = Logger.getLogger("org.crdt4j");
+    private final Level level = log.getLevel();
+
+    @BeforeEach
+    void silenceTheMishaps() {
+        log.setLevel(Long.getLong("seed") == null ? Level.OFF : level);
+    }
+
+    @AfterEach
+    void restoreTheLog() {
+        log.setLevel(level);
+    }
+
+    @Test
+    void nothingConfirmedIsLost_allConverge_andNobodyGetsWhatIsNotTheirs() throws IOException {
+        Long only = Long.getLong("seed");
+        long first = only == null ? 0 : only;
+        int stories = only == null ? Scale.of(100) : 1;
+        Map<String, Integer> counts = new TreeMap<>();
+        List<String> failures = new ArrayList<>();
+        for (long seed = first; seed < first + stories; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            try (World world = new World(random.nextLong(), counts)) {
+                try {
+                    new Story(world, random).tell(STEPS);
+                } catch (AssertionError | RuntimeException failure) {
+                    failures.add("-Dseed=" + seed + ": " + failure);
+                    Files.write(Files.createDirectories(TRACES).resolve(seed + ".txt"), world.trace());
+                    if (only != null) {
+                        throw failure;
+                    }
+                }
+            }
+        }
+        System.out.println(stories + " stories from seed " + first + ": " + counts);
+        failures.forEach(System.out::println);
+        assertEquals(0, failures.size(), () -> "stories failed, the first with " + failures.get(0));
+        if (only == null) {
+            assertTrue(counts.get("promises kept") > 10 * stories, "the model has excused nearly all");
+            assertTrue(counts.get("frames with words") > 10 * stories, "the guard cannot read the frames");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.sync.Access;
+
+/** Reads all that a server sends on one connection, and compares it with the rights that the user has at that moment. */
+final class Guard {
+
+    private final World world;
+    private final String user;
+    private List<String> watched = List.of();
+
+    Guard(World world, String user) {
+        this.world = world;
+        this.user = user;
+    }
+
+    /** Takes a frame that the server is about to get. */
+    void note(byte[] message) {
+        if (Frames.decode(message) instanceof Frame.Watch watch) {
+            watched = watch.spaces();
+        }
+    }
+
+    void check(byte[] message) {
+        String bytes = new String(message, StandardCharsets.ISO_8859_1);
+        for (String space : World.SPACES) {
+            if (bytes.contains(Model.stamp(space))) {
+                world.count("frames with words");
+                mayRead(space, "words");
+            }
+        }
+        Frame frame = Frames.decode(message);
+        world.note(() -> "  to " + user + ": " + frame);
+        if (frame instanceof Frame.State state) {
+            mayRead(state.space(), "a state");
+        } else if (frame instanceof Frame.More more) {
+            mayRead(more.space(), "a part of a state");
+        } else if (frame instanceof Frame.Peer peer && peer.state() != null) {
+            mayRead(peer.space(), "a presence");
+        } else if (frame instanceof Frame.Changed changed && !world.model.couldEverRead(user, changed.space())) {
+            world.fail(user + " hears of a change of " + changed.space());
+        } else if (frame instanceof Frame.Declined declined) {
+            world.count("declined: " + declined.why());
+        } else if (frame instanceof Frame.Tags tags) {
+            tags.groups().forEach((group, values) -> {
+                for (int index = 0; index < values.size(); index++) {
+                    if (values.get(index) != Frame.NO_TAG) {
+                        mayRead(watched.get(group * Frame.GROUP + index), "the tag");
+                    }
+                }
+            });
+        }
+    }
+
+    private void mayRead(String space, String what) {
+        if (world.model.access(user, space) == Access.NONE) {
+            world.fail(user + " gets " + what + " of " + space + " without access");
+        }
+    }
+}

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SyncStatus;
+
+/** Edits and mishaps that a seed chooses, then calm, then the verdict. */
+final class Story {
+
+    private static final long CALM_MILLIS = 100_000;
+
+    private enum Mishap {
+        LOST_FRAMES,
+        REPEATED_FRAMES,
+        OFFLINE,
+        KILLED_SERVER,
+        KILLED_CLIENT,
+        OUTAGE,
+        COMMITS_IN_DOUBT,
+        EXPIRED_LEASE,
+        RIGHTS,
+        DELETED_SPACE,
+        RESET,
+        RESTORED_DATABASE,
+        RESTORED_FILE,
+        WRONG_CLOCK,
+        SNAPSHOT,
+        PRESENCE
+    }
+
+    private final World world;
+    private final Model model;
+    private final SplittableRandom random;
+    /* Each story has only some kinds, or the worst would hide the others. */
+    private final List<Mishap> mishaps = new ArrayList<>();
+    private final List<Long> backups = new ArrayList<>();
+    private final Map<Long, Long> times = new HashMap<>();
+
+    Story(World world, SplittableRandom random) {
+        this.world = world;
+        this.random = random;
+        model = world.model;
+        for (Mishap mishap : Mishap.values()) {
+            if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
+                mishaps.add(mishap);
+            }
+        }
+        for (World.Device device : world.devices) {
+            boolean isAnn = device.name.equals("ann");
+            model.grant(device.name, "family", Access.WRITE);
+            model.grant(device.name, "news", isAnn ? Access.WRITE : Access.READ);
+            model.grant(device.name, "diary", isAnn ? Access.WRITE : Access.NONE);
+        }
+        takeBackup();
+    }
+
+    private void takeBackup() {
+        long moment = model.moment();
+        backups.add(moment);
+        times.put(moment, world.agenda.now());
+    }
+
+    private <T> T any(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    void tell(int steps) {
+        for (int step = 0; step < steps; step++) {
+            String space = random.nextBoolean() ? "family" : any(World.SPACES);
+            World.Device device = any(world.devices);
+            World.Server server = any(world.servers);
+            int choice = random.nextInt(10);
+            try {
+                if (choice < 4) {
+                    edit(device.name, device.run.space(space), true);
+                } else if (choice < 6) {
+                    edit(server.name, server.run.space(space), false);
+                } else {
+                    Mishap mishap = any(mishaps);
+                    world.note(() -> mishap + " " + device.name + " " + server.name + " " + space);
+                    world.count(mishap.name());
+                    suffer(mishap, device, server, space);
+                }
+            } catch (StoreException outage) {
+                world.count("uses in an outage");
+            }
+            world.pass(random.nextInt(random.nextInt(5) == 0 ? 2_000 : 120));
+            takeBackup();
+        }
+        calmDown();
+        judge();
+    }
+
+    private Model.View view(String who, Space space) {
+        Model.View view = Edits.view(space);
+        model.checkExact(space.name(), view, space.name() + " at " + who);
+        return view;
+    }
+
+    private void edit(String author, Space space, boolean isClient) {
+        Model.View seen = view(author, space);
+        Model.Edit edit = model.edit(author, space.name());
+        world.note(() -> author + " writes " + edit.word + " on " + seen.done());
+        Runnable change = () -> Edits.make(edit, space, seen, random);
+        Runnable stored = () -> edit.storedAt = model.moment();
+        if (isClient && random.nextBoolean()) {
+            var unused = space.sync().confirm(change).thenRun(stored);
+        } else {
+            var unused = space.confirm(change).thenRun(isClient ? () -> edit.isOnDevice = true : stored);
+        }
+    }
+
+    private void suffer(Mishap mishap, World.Device device, World.Server server, String space) {
+        Run run = random.nextBoolean() ? device.run : server.run;
+        switch (mishap) {
+            case LOST_FRAMES -> loseFrames(device);
+            case REPEATED_FRAMES -> repeatFrames(device, server);
+            case OFFLINE -> {
+                device.isOffline = !device.isOffline && random.nextBoolean();
+                wiresOf(device).forEach(Wire::close);
+            }
+            case KILLED_SERVER -> {
+                world.kill(server.run);
+                if (random.nextBoolean()) {
+                    server.run.line.expire();
+                }
+                server.start();
+            }
+            case KILLED_CLIENT -> restart(device, () -> {});
+            case OUTAGE -> {
+                run.line.isCut = true;
+                world.agenda.after(random.nextInt(2_000), () -> run.line.isCut = false);
+            }
+            case COMMITS_IN_DOUBT -> {
+                run.line.losesAnswers = true;
+                world.agenda.after(random.nextInt(2_000), () -> run.line.losesAnswers = false);
+            }
+            case EXPIRED_LEASE -> server.run.line.expire();
+            case RIGHTS -> changeRights(device, server, space);
+            case DELETED_SPACE -> delete(server, space);
+            case RESET -> reset(device, space);
+            case RESTORED_DATABASE -> restoreDatabase();
+            case RESTORED_FILE ->
+                restart(device, () -> {
+                    device.file.restore(backup());
+                    model.fileRestored(device.name);
+                });
+            case WRONG_CLOCK -> device.skew = Duration.ofMinutes(random.nextInt(-90, 90));
+            case SNAPSHOT -> run.stepped().snapshot(space);
+            case PRESENCE -> device.run.space(space).sync().join(Map.of("at", Model.stamp(space) + model.moment()));
+        }
+    }
+
+    private List<Wire> wiresOf(World.Device device) {
+        return world.wires.stream().filter(wire -> wire.leadsTo(device.run)).toList();
+    }
+
+    /* Mostly the ends learn of it soon; otherwise the client has to notice the silence. */
+    private void loseFrames(World.Device device) {
+        for (Wire wire : wiresOf(device)) {
+            SplittableRandom fate = world.agenda.random("fate");
+            (fate.nextBoolean() ? wire.up : wire.down).isBroken = true;
+            if (fate.nextInt(4) > 0) {
+                world.agenda.after(fate.nextInt(1_000), wire::close);
+            }
+        }
+    }
+
+    /* A WebSocket repeats nothing, so all that the client has sent on one arrives once more on another, perhaps at the other server. */
+    private void repeatFrames(World.Device device, World.Server server) {
+        List<Wire> wires = wiresOf(device);
+        if (!wires.isEmpty()) {
+            Wire again = new Wire(
+                    world.agenda, new Guard(world, device.name), device.run, new Deaf(), server.run, server.endpoint);
+            for (byte[] frame : List.copyOf(wires.get(wires.size() - 1).sent)) {
+                again.up.send(frame);
+                world.pass(100);
+            }
+            again.close();
+            world.pass(500);
+        }
+    }
+
+    private static final class Deaf implements SocketSession {
+
+        @Override
+        public int maxMessageBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public void receive(byte[] message) {}
+
+        @Override
+        public void closed() {}
+    }
+
+    private void restart(World.Device device, Runnable meanwhile) {
+        world.kill(device.run);
+        device.run.line.expire();
+        meanwhile.run();
+        device.start();
+    }
+
+    private void changeRights(World.Device device, World.Server server, String space) {
+        if (!space.equals("diary")) {
+            Access access = any(List.of(Access.values()));
+            world.note(() -> "  is " + access);
+            model.grant(device.name, space, access);
+            server.endpoint.accessChanged(space);
+        }
+    }
+
+    /* Deleting waits for a commit, which no other thread would make. */
+    private void delete(World.Server server, String name) {
+        Space space = server.run.space(name);
+        space.refresh();
+        var stored = space.confirm(() -> {});
+        if (stored.isDone() && !server.run.stepped().wantsToCommit()) {
+            Model.View before = view(server.name, space);
+            world.devices.forEach(device -> model.allowDrop(device.name, name));
+            world.database.onDelete = deleted -> model.deleted(name, before.done());
+            space.delete();
+            world.wires.forEach(wire -> wire.sent.clear());
+        }
+    }
+
+    private void reset(World.Device device, String space) {
+        model.allowDrop(device.name, space);
+        var sync = device.run.space(space).sync();
+        device.run.clientThread.hurry();
+        var unused = random.nextBoolean() ? sync.reset() : sync.leave();
+    }
+
+    private long backup() {
+        return backups.get(Math.max(0, backups.size() - 1 - random.nextInt(25)));
+    }
+
+    private void restoreDatabase() {
+        long backup = backup();
+        List<World.Server> stopped =
+                world.servers.stream().filter(server -> random.nextInt(3) > 0).toList();
+        world.note(() -> "  stopped: " + stopped.stream().map(each -> each.name).toList());
+        stopped.forEach(server -> world.kill(server.run));
+        world.note(() -> "  back to " + times.get(backup));
+        world.database.restore(backup);
+        model.databaseRestored(backup);
+        world.devices.forEach(device -> World.SPACES.forEach(space -> model.allowDrop(device.name, space)));
+        world.wires.forEach(wire -> wire.sent.clear());
+        stopped.forEach(World.Server::start);
+    }
+
+    /* Nobody asks for a synchronisation: all has to come by itself. */
+    private void calmDown() {
+        world.note(() -> "calm");
+        world.pass(2_000);
+        for (World.Device device : world.devices) {
+            device.isOffline = false;
+            World.SPACES.forEach(space -> device.run.space(space).sync());
+        }
+        world.pass(CALM_MILLIS);
+    }
+
+    private void judge() {
+        for (String space : World.SPACES) {
+            Model.View served = served(space);
+            for (World.Device device : world.devices) {
+                Model.View mine = view(device.name, device.run.space(space));
+                String where = space + " at " + device.name + ", " + device.run.space(space).sync().status();
+                switch (model.access(device.name, space)) {
+                    case NONE -> model.checkOnlyOwn(device.name, space, mine);
+                    case READ -> assertTrue(mine.done().containsAll(served.done()), where + " lacks something");
+                    case WRITE -> assertEquals(served, mine, where);
+                }
+            }
+        }
+        world.note(() -> "all may write");
+        World.SPACES.forEach(space -> world.devices.forEach(device -> model.grant(device.name, space, Access.WRITE)));
+        world.servers.forEach(server -> server.endpoint.accessChanged());
+        world.pass(20_000);
+        for (String space : World.SPACES) {
+            Model.View served = served(space);
+            for (World.Device device : world.devices) {
+                SyncStatus status = device.run.space(space).sync().status();
+                String where = space + " at " + device.name + ", " + status;
+                assertEquals(served, view(device.name, device.run.space(space)), where);
+                assertEquals(SyncStatus.State.STORED, status.state(), where);
+            }
+            for (int kept = model.checkPromises(space, served); kept > 0; kept--) {
+                world.count("promises kept");
+            }
+        }
+    }
+
+    /* What the servers show has to be what a new one reads from the database. */
+    private Model.View served(String space) {
+        World.Server fresh = world.new Server("fresh");
+        Model.View stored = view("the database", fresh.run.space(space));
+        fresh.run.kill();
+        for (World.Server server : world.servers) {
+            assertEquals(stored, view(server.name, server.run.space(space)), space + " at " + server.name);
+        }
+        return stored;
+    }
+}
