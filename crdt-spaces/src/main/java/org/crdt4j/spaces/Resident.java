@@ -48,6 +48,7 @@ final class Resident extends Cached {
 
     /* All entries up to here are applied. The tag is 0 while a later one is refused. */
     private volatile Head head = Head.NONE;
+    private volatile long readAt;
     private volatile boolean isBehind;
     private volatile boolean isSucceeded;
     private volatile @Nullable LostChangesException lost;
@@ -69,6 +70,7 @@ final class Resident extends Cached {
     void load(@Nullable Resident before, Runnable admit) {
         Tenure mine = engine.leases.current(); // first, so that the read has all events of the identity
         Reading reading = new Reading(engine.store, name, 0);
+        readAt = System.nanoTime();
         synchronized (this) {
             head = new Head(reading.head.generation(), 0, 0);
             tail.add(reading);
@@ -128,9 +130,12 @@ final class Resident extends Cached {
         }
     }
 
-    /** Whether its lease has ended, but its unconfirmed changes can still be stored by the resident that replaces it. */
+    /**
+     * Whether its lease has ended, but its unconfirmed changes can still be stored by the resident that replaces it. Not if it may have been
+     * read after the restore: they may then have the numbers of lost events, which clients and other processes still have.
+     */
     boolean awaitsSuccessor() {
-        return lost == null && !isSucceeded && tenure().wasNeverShared();
+        return lost == null && !isSucceeded && tenure().wasNeverShared() && tenure().wasRenewedSince(readAt);
     }
 
     /** Applies and stores changes of other replicas. */

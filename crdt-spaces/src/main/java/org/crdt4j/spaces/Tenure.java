@@ -52,6 +52,11 @@ final class Tenure {
         return wasNeverShared;
     }
 
+    /** Whether a commit has succeeded that was begun after a time of {@link System#nanoTime}. Until then, the store was not restored. */
+    boolean wasRenewedSince(long nanos) {
+        return renewed.nanos - nanos >= 0;
+    }
+
     boolean isOver() {
         return isOver;
     }

@@ -3,7 +3,6 @@ package org.crdt4j.spaces;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
@@ -14,6 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /** The threads of open spaces. Code of the application runs only in those for listeners and receipts, so it cannot hold up the store. */
 final class Threads {
@@ -64,7 +64,8 @@ final class Threads {
     /* Such a pool adds a thread while another waits for a future, so a callback may wait for a confirmation. */
     private Executor callbacks(String role) {
         int threads = Math.max(4, Runtime.getRuntime().availableProcessors());
-        ForkJoinPool pool = new ForkJoinPool(threads, owner -> named(new ForkJoinWorkerThread(owner) {}, role), null, true);
+        ForkJoinPool pool =
+                new ForkJoinPool(threads, owner -> named(new ForkJoinWorkerThread(owner) {}, role), null, true);
         pools.add(pool);
         return task -> execute(pool, task);
     }

@@ -184,7 +184,9 @@ final class Round {
         track.mayWrite = mayWrite;
         track.isDenied = false;
         track.failures = 0;
-        client.tracks.move(track, track.cursor.withTag(answer.tag()));
+        if (server.covers(track.cursor.receipt().version())) { // or the next start would not bring back what was lost
+            client.tracks.move(track, track.cursor.withTag(answer.tag()));
+        }
         client.rounds.ended(this, true);
     }
 

@@ -163,10 +163,13 @@ final class Exchange {
             Receipt receipt = hub.seals.receipt(space, head.generation(), before.join(version));
             remember(receipt, version, head);
             byte[] changes = Frames.pack(download.messages());
+            CompletableFuture<Void> stored = loaded.confirmation();
+            /* A client that has more than its tag stands for would not notice a restore to that very head. */
+            boolean isExact = stored.isDone() && loaded.head().equals(head);
             Frame.State state = new Frame.State(
                     space,
                     head.generation(),
-                    head.tag(),
+                    isExact ? head.tag() : Frame.NO_TAG,
                     verdict,
                     reason,
                     keepsReceipt,
@@ -174,7 +177,7 @@ final class Exchange {
                     receipt.seal(),
                     changes.length,
                     Arrays.copyOf(changes, Math.min(changes.length, firstBytes)));
-            return new Reply(state, changes, loaded.confirmation());
+            return new Reply(state, changes, stored);
         });
     }
 

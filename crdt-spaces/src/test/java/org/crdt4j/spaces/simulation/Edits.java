@@ -37,7 +37,14 @@ final class Edits {
                 edit.adds = true;
                 all.<String>set("items").add(edit.word);
                 all.<String>set("notes").add(edit.word);
-                all.text("text").insert(seen.text().lastIndexOf('>', place % (seen.text().length() + 1) - 1) + 1, edit.word);
+                all.text("text")
+                        .insert(
+                                seen.text()
+                                                .lastIndexOf(
+                                                        '>',
+                                                        place % (seen.text().length() + 1) - 1)
+                                        + 1,
+                                edit.word);
             } else if (kind < 8 && !seen.items().isEmpty()) {
                 String word = List.copyOf(seen.items()).get(place % seen.items().size());
                 edit.removed = Set.of(word);

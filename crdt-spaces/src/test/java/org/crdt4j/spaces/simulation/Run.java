@@ -29,7 +29,9 @@ final class Run {
 
     Stepped start(SpacesBuilder builder) {
         builder.store(line.store()).lease(Duration.ofDays(1)).onLost(lost -> {});
-        stepped = Stepped.open(builder, role -> whileAlive(role.equals("client") ? clientThread : task -> agenda.soon(name + role, task)));
+        stepped = Stepped.open(
+                builder,
+                role -> whileAlive(role.equals("client") ? clientThread : task -> agenda.soon(name + role, task)));
         every(1_000, stepped::poll);
         every(7_500, stepped::commit);
         return stepped;

@@ -172,7 +172,7 @@ final class Story {
         for (Wire wire : wiresOf(device)) {
             SplittableRandom fate = world.agenda.random("fate");
             (fate.nextBoolean() ? wire.up : wire.down).isBroken = true;
-            if (fate.nextInt(4) > 0) {
+            if (!wire.down.isBroken || fate.nextBoolean()) {
                 world.agenda.after(fate.nextInt(1_000), wire::close);
             }
         }
@@ -278,7 +278,8 @@ final class Story {
             Model.View served = served(space);
             for (World.Device device : world.devices) {
                 Model.View mine = view(device.name, device.run.space(space));
-                String where = space + " at " + device.name + ", " + device.run.space(space).sync().status();
+                String where = space + " at " + device.name + ", "
+                        + device.run.space(space).sync().status();
                 switch (model.access(device.name, space)) {
                     case NONE -> model.checkOnlyOwn(device.name, space, mine);
                     case READ -> assertTrue(mine.done().containsAll(served.done()), where + " lacks something");

@@ -59,7 +59,8 @@ final class World implements AutoCloseable {
     }
 
     Stream<Run> runs() {
-        return Stream.concat(servers.stream().map(each -> each.run), devices.stream().map(each -> each.run));
+        return Stream.concat(
+                servers.stream().map(each -> each.run), devices.stream().map(each -> each.run));
     }
 
     void pass(long millis) {
@@ -161,7 +162,9 @@ final class World implements AutoCloseable {
         /* The client spreads its pauses by a generator of its own, so all but its beat are drawn again from the seed. */
         @Override
         public void schedule(Duration delay, Runnable task) {
-            long millis = delay.toMillis() == 15_000 ? 15_000 : 100 + agenda.random(device.name + " network").nextInt(1_500);
+            long millis = delay.toMillis() == 15_000
+                    ? 15_000
+                    : 100 + agenda.random(device.name + " network").nextInt(1_500);
             run.whileAlive(step -> agenda.after(millis, step)).execute(task);
         }
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.editor;
 
-import org.crdt4j.examples.page.Loopback;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.crdt4j.examples.page.Loopback;
 
 /** Serves the page of one node, to browsers on this machine only. */
 final class EditorServer implements AutoCloseable {

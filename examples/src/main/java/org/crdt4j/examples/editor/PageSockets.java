@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.examples.editor;
 
-import org.crdt4j.examples.page.Loopback;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -11,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.examples.page.Loopback;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.endpoint.YAccess;
 import org.crdt4j.yjs.endpoint.YConnection;

@@ -69,11 +69,14 @@ final class Family implements AutoCloseable {
     }
 
     private Space list(String user, String which) {
-        return device(user).lists.space(switch (which) {
-            case "family" -> ShoppingLists.FAMILY;
-            case "own" -> ShoppingLists.listOf(user);
-            default -> throw new IllegalArgumentException("the lists are family and own");
-        });
+        return device(user)
+                .lists
+                .space(
+                        switch (which) {
+                            case "family" -> ShoppingLists.FAMILY;
+                            case "own" -> ShoppingLists.listOf(user);
+                            default -> throw new IllegalArgumentException("the lists are family and own");
+                        });
     }
 
     void add(String user, String list, String item) {
@@ -126,7 +129,11 @@ final class Family implements AutoCloseable {
         List<String> before = number == 1 ? List.of() : ShoppingLists.items(history.at(number - 1));
         List<String> after = ShoppingLists.items(history.at(number));
         return new Step(
-                number, revision.time().toEpochMilli(), revision.author(), without(after, before), without(before, after));
+                number,
+                revision.time().toEpochMilli(),
+                revision.author(),
+                without(after, before),
+                without(before, after));
     }
 
     private static List<String> without(List<String> items, List<String> others) {

@@ -30,13 +30,23 @@ public final class ShoppingLists {
     record Server(Spaces spaces, SpaceEndpoint endpoint, SocketServer sockets) implements AutoCloseable {
 
         static Server start(Path file, int port, Map<String, String> usersByToken) {
-            Spaces spaces = Spaces.builder("server").store(JdbcStore.file(file)).keepHistory().open();
+            Spaces spaces = Spaces.builder("server")
+                    .store(JdbcStore.file(file))
+                    .keepHistory()
+                    .open();
             SpaceEndpoint endpoint = SpaceEndpoint.builder(
                             spaces,
                             (token, handshake) -> Optional.ofNullable(usersByToken.get(token)),
-                            (user, list) -> list.equals(FAMILY) || list.equals(listOf(user)) ? Access.WRITE : Access.NONE)
+                            (user, list) ->
+                                    list.equals(FAMILY) || list.equals(listOf(user)) ? Access.WRITE : Access.NONE)
                     .build();
-            return new Server(spaces, endpoint, SocketServer.builder().port(port).endpoint("/spaces", endpoint).start());
+            return new Server(
+                    spaces,
+                    endpoint,
+                    SocketServer.builder()
+                            .port(port)
+                            .endpoint("/spaces", endpoint)
+                            .start());
         }
 
         /** Brings back an earlier version. That is a new change, so it merges with what users do offline. */
@@ -55,7 +65,10 @@ public final class ShoppingLists {
 
     /** Opens the lists of a device. The network is {@code ClientNetwork.webSocket(address)}. */
     static Spaces openDevice(String user, Path file, ClientNetwork network, String token) {
-        return Spaces.builder(user).store(JdbcStore.file(file)).server(network, () -> token).open();
+        return Spaces.builder(user)
+                .store(JdbcStore.file(file))
+                .server(network, () -> token)
+                .open();
     }
 
     /* None of these waits for the network. */
@@ -69,11 +82,12 @@ public final class ShoppingLists {
     }
 
     static void remove(Space list, String item) {
-        list.update(now -> { // so that no change of another user moves the item meanwhile
-            int index = items(now).indexOf(item);
-            if (index >= 0) {
-                now.movableList("items").remove(index);
-            }
-        });
+        list.update(
+                now -> { // so that no change of another user moves the item meanwhile
+                    int index = items(now).indexOf(item);
+                    if (index >= 0) {
+                        now.movableList("items").remove(index);
+                    }
+                });
     }
 }

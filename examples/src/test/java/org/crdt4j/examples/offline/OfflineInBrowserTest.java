@@ -77,6 +77,7 @@ final class OfflineInBrowserTest {
     }
 
     private void await(String selector, String texts) throws Exception {
-        window.await("[...document.querySelectorAll('" + selector + "')].map(each => each.textContent).join() === '" + texts + "'");
+        window.await("[...document.querySelectorAll('" + selector + "')].map(each => each.textContent).join() === '"
+                + texts + "'");
     }
 }
