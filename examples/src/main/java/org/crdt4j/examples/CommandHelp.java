@@ -25,6 +25,10 @@ final class CommandHelp {
           --serve                  run until SIGTERM without reading input
         """;
 
+    private static final String DOCUMENTS = """
+          --jdbc URL        the database of the server: jdbc:sqlite:FILE (default: editors.db) or jdbc:postgresql://HOST/DATABASE?user=...
+        """;
+
     private static final Map<String, String> TEXTS = Map.ofEntries(
             Map.entry("demo", """
                   NAME              the example (default: warehouse):
@@ -73,6 +77,19 @@ final class CommandHelp {
                   --name NAME              name of the page's replica in the cluster
                 """ + NODE + """
                 Without --seeds it shows a sample cluster of three replicas.
+                """),
+            Map.entry("serve", DOCUMENTS + """
+                  --port PORT       default: 1234
+                  --host HOST       address to listen on (default: 127.0.0.1); any other than loopback needs --access
+                  --origins LIST    pages that may connect besides those on localhost, such as https://app.example.com, with commas
+                  --access URL      ask your application who may open a document; docs/yjs.md has the request and the answer
+                It runs until SIGTERM or Ctrl-C.
+                """),
+            Map.entry("import", """
+                  --from URL|DIR    a database of Hocuspocus, as jdbc:sqlite:FILE or jdbc:postgresql://..., or a folder of updates
+                  --table NAME      the table or view with the columns name and data (default: documents)
+                """ + DOCUMENTS + """
+                It can be repeated, also while the server runs. The exit code is 1 if a document is refused.
                 """),
             Map.entry("repair", """
                   DIR               data directory of a node (--dir) or of DurableStorage; stop the node first

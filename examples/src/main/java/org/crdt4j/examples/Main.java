@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.examples.inspect.InspectCommand;
 import org.crdt4j.examples.maelstrom.MaelstromCommand;
+import org.crdt4j.examples.serve.ImportCommand;
+import org.crdt4j.examples.serve.ServeCommand;
 import org.crdt4j.examples.shell.NodeCommand;
 
 /** The {@code crdt} command line. */
@@ -39,6 +41,14 @@ public final class Main {
                     InspectCommand.USAGE,
                     "a page about a cluster",
                     InspectCommand::run),
+            new Command(
+                    "serve", "editors [...]", ServeCommand.USAGE, "a server for Yjs editors", ServeCommand::run),
+            new Command(
+                    "import",
+                    "editors --from URL|DIR [...]",
+                    ImportCommand.USAGE,
+                    "bring in the documents of another Yjs server",
+                    ImportCommand::run),
             new Command("repair", "DIR", "recover the intact part of a damaged storage", RepairCommand::run),
             new Command("maelstrom", "WORKLOAD", "a node for the test workbench Maelstrom", MaelstromCommand::run),
             new Command("bench", "[--quick] [...]", "run the benchmarks; see crdt bench --help", Main::bench));

@@ -5,26 +5,33 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.server.YServer;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.endpoint.YGrant;
 import org.jspecify.annotations.Nullable;
 
 /** A replica that can be disconnected from the other nodes, and the sockets of the browsers that edit its page. */
 final class EditorNode implements AutoCloseable {
 
+    /** The name under which browsers open the shared page. */
+    static final String PAGE = "page";
+
     private final Replica replica;
-    private final PageSockets sockets;
+    private final YServer sockets;
     private @Nullable GossipNode node;
 
     EditorNode(String name) {
         replica = Replica.builder(name).type(ReplicatedYDocument.type()).open();
-        sockets = new PageSockets(replica);
+        sockets = YServer.builder(replica)
+                .access(request -> request.document().equals(PAGE) ? YGrant.write("anybody") : YGrant.none())
+                .start();
     }
 
     Replica replica() {
         return replica;
     }
 
-    PageSockets sockets() {
+    YServer sockets() {
         return sockets;
     }
 

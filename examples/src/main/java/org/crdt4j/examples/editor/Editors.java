@@ -55,7 +55,7 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
     private synchronized void write() {
         EditorNode first = servers.keySet().iterator().next();
         first.replica().text("notes").append("Type here, and in the other windows.\n");
-        ReplicatedYDocument page = ReplicatedYDocument.of(first.replica(), PageSockets.PAGE);
+        ReplicatedYDocument page = first.sockets().document(EditorNode.PAGE);
         page.update(document -> document.xml("prosemirror")
                 .insertElement(0, "paragraph")
                 .insertText(0)
@@ -76,7 +76,7 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
     @Override
     public synchronized List<String> socketsFrom(EditorNode node) {
         return Stream.concat(Stream.of(node), servers.keySet().stream().filter(other -> other != node))
-                .map(each -> each.sockets().address())
+                .map(each -> each.replica().name() + " ws://127.0.0.1:" + each.sockets().port())
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.crdt4j.examples.console.SqlDatabase;
 import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
 import org.crdt4j.examples.console.UsageException;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.crdt4j.examples.console.SqlDatabase;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.examples.fleet.Site;
 import org.crdt4j.examples.fleet.SiteNetwork;

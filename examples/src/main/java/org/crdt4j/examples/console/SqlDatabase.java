@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.examples.warehouse;
+package org.crdt4j.examples.console;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /** The database behind a JDBC URL. The URL may have a password, so no message repeats it. */
-final class SqlDatabase implements AutoCloseable {
+public final class SqlDatabase implements AutoCloseable {
 
-    static final String SQLITE = "jdbc:sqlite:";
+    /** The start of the URL of a file. */
+    public static final String SQLITE = "jdbc:sqlite:";
 
     /* The driver logs a URL that it cannot parse. */
     private static final Logger DRIVER_LOG = Logger.getLogger("org.postgresql");
@@ -35,11 +38,11 @@ final class SqlDatabase implements AutoCloseable {
     }
 
     /** Checks a URL, and does not connect yet. */
-    static SqlDatabase at(String url) throws UsageException {
+    public static SqlDatabase at(String url) throws UsageException {
         if (url.startsWith(SQLITE)) {
             String file = url.substring(SQLITE.length());
             if (file.isEmpty() || file.startsWith(":") || file.startsWith("file:") || file.contains("?")) {
-                throw new UsageException("the processes share SQLite through a plain file: " + SQLITE + "FILE");
+                throw new UsageException("SQLite has to be a plain file: " + SQLITE + "FILE");
             }
             return new SqlDatabase(url, "SQLite in " + file, "", null);
         }
@@ -47,7 +50,7 @@ final class SqlDatabase implements AutoCloseable {
         // A password in the wrong place would be taken for a part of the host or of the database's name.
         Properties parts = url.matches("[^?]*[@;&=].*") ? null : Driver.parseURL(url, null);
         if (parts == null) {
-            throw new UsageException("--jdbc takes jdbc:postgresql://HOST:PORT/DATABASE?user=USER&password=PASSWORD or "
+            throw new UsageException("a database is jdbc:postgresql://HOST:PORT/DATABASE?user=USER&password=PASSWORD or "
                     + SQLITE + "FILE");
         }
         HikariDataSource pool = new HikariDataSource();
@@ -59,32 +62,44 @@ final class SqlDatabase implements AutoCloseable {
     }
 
     /** Returns what the database is and where. */
-    String name() {
+    public String name() {
         return name;
     }
 
-    String url() {
+    /** Returns the URL, which may have a password. */
+    public String url() {
         return url;
     }
 
     /** Returns a new store, and creates its tables if they are missing. */
-    JdbcStore store() {
+    public JdbcStore store() {
         return pool == null
                 ? JdbcStore.file(Path.of(url.substring(SQLITE.length())))
                 : JdbcStore.of(pool).createSchema();
     }
 
-    /** Creates the tables, so that a database which cannot be used gives one message instead of four regions that fail. */
-    void prepare() throws IOException {
+    /** Creates the tables, so that a database which cannot be used gives one message at the start. */
+    public void prepare() throws IOException {
         try {
             store().close();
         } catch (StoreException | IllegalStateException failure) {
-            Throwable cause = failure.getCause();
-            String reason = String.valueOf((cause == null ? failure : cause).getMessage());
-            reason = password.isEmpty() ? reason : reason.replace(password, "***");
-            throw new IOException(
-                    "cannot use " + name + ": " + reason.lines().findFirst().orElse(""));
+            throw unusable(failure);
         }
+    }
+
+    /** Connects to read tables that others have made. A file that is missing is not created. */
+    public Connection read() throws SQLException {
+        Properties settings = new Properties();
+        settings.setProperty(pool == null ? "open_mode" : "readOnly", pool == null ? "1" : "true");
+        return DriverManager.getConnection(url, settings);
+    }
+
+    /** Returns a failure of this database as one line without the password. */
+    public IOException unusable(Exception failure) {
+        Throwable cause = failure.getCause();
+        String reason = String.valueOf((cause == null ? failure : cause).getMessage());
+        reason = password.isEmpty() ? reason : reason.replace(password, "***");
+        return new IOException("cannot use " + name + ": " + reason.lines().findFirst().orElse(""));
     }
 
     @Override

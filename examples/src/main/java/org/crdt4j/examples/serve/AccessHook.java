@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.serve;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.crdt4j.examples.console.UsageException;
+import org.crdt4j.yjs.endpoint.YGrant;
+import org.crdt4j.yjs.endpoint.YRequest;
+
+/**
+ * Asks the application who may open a document, with the credentials where its security filters expect them. Only a clear answer grants
+ * or refuses. Anything else throws, so that the browser tries again.
+ */
+final class AccessHook implements Function<YRequest, YGrant> {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Pattern HEADER = Pattern.compile("[ -~]{0,16384}");
+
+    /* A redirect leads to a page for logging in. */
+    private static final Set<Integer> REFUSALS = Set.of(302, 303, 401, 403, 404);
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(PATIENCE)
+            .build();
+    private final ObjectMapper json = new ObjectMapper();
+    private final String start;
+    private final boolean passesCookies;
+
+    private AccessHook(String start, boolean passesCookies) {
+        this.start = start;
+        this.passesCookies = passesCookies;
+    }
+
+    static AccessHook at(String url, boolean passesCookies) throws UsageException {
+        try {
+            URI uri = HttpRequest.newBuilder(URI.create(url)).build().uri();
+            if (uri.getRawFragment() == null) {
+                return new AccessHook(url + (uri.getRawQuery() == null ? "?" : "&") + "document=", passesCookies);
+            }
+        } catch (IllegalArgumentException invalid) {
+            // refused below, without the URL, which may hold a secret
+        }
+        throw new UsageException("--access takes a URL such as https://app.example.com/editors/access");
+    }
+
+    @Override
+    public YGrant apply(YRequest request) {
+        if (!HEADER.matcher(request.token()).matches()) {
+            return YGrant.none();
+        }
+        String document = URLEncoder.encode(request.document(), StandardCharsets.UTF_8).replace("+", "%20");
+        HttpRequest.Builder question =
+                HttpRequest.newBuilder(URI.create(start + document)).header("Accept", "application/json");
+        if (!request.token().isEmpty()) {
+            question.header("Authorization", "Bearer " + request.token());
+        }
+        request.handshake()
+                .header("Cookie")
+                .filter(cookies -> passesCookies && HEADER.matcher(cookies).matches())
+                .ifPresent(cookies -> question.header("Cookie", cookies));
+        HttpResponse<String> answer = send(question.build());
+        if (REFUSALS.contains(answer.statusCode())) {
+            return YGrant.none();
+        }
+        if (answer.statusCode() != 200) {
+            throw new IllegalStateException("the URL of --access answers with status " + answer.statusCode());
+        }
+        return grant(answer.body());
+    }
+
+    /* The timeout of a request would not cover its body. */
+    private HttpResponse<String> send(HttpRequest question) {
+        CompletableFuture<HttpResponse<String>> answer = http.sendAsync(question, HttpResponse.BodyHandlers.ofString());
+        try {
+            return answer.copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        } catch (CompletionException failure) {
+            answer.cancel(true);
+            throw new IllegalStateException("the URL of --access does not answer", failure.getCause());
+        }
+    }
+
+    private YGrant grant(String body) {
+        JsonNode answer;
+        try {
+            answer = json.readTree(body);
+        } catch (JsonProcessingException invalid) {
+            throw unclear();
+        }
+        JsonNode user = answer.path("user");
+        JsonNode seconds = answer.path("seconds");
+        String access = answer.path("access").asText();
+        if (access.equals("none")) {
+            return YGrant.none();
+        }
+        boolean ends = seconds.isNumber() && seconds.canConvertToLong();
+        if (!Set.of("write", "read").contains(access) || !user.isTextual() || (answer.hasNonNull("seconds") && !ends)) {
+            throw unclear();
+        }
+        YGrant grant = access.equals("write") ? YGrant.write(user.asText()) : YGrant.read(user.asText());
+        return ends ? grant.validFor(Duration.ofSeconds(seconds.asLong())) : grant;
+    }
+
+    private static IllegalStateException unclear() {
+        return new IllegalStateException(
+                "the URL of --access has to answer like {\"user\": \"ann\", \"access\": \"write\", \"seconds\": 900}");
+    }
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.examples.serve;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.crdt4j.examples.console.SqlDatabase;
+import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.server.YImport;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class MovingInTest {
+
+    @TempDir
+    Path folder;
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final PrintStream out = new PrintStream(printed, true, UTF_8);
+    private final YDocument source = new YDocument(1);
+
+    private byte[] type(String text) {
+        byte[] before = source.stateVector();
+        source.text("t").insert(source.text("t").length(), text);
+        return source.updateSince(before);
+    }
+
+    private static Map<String, String> texts(Spaces spaces) {
+        Map<String, String> texts = new TreeMap<>();
+        for (String name : spaces.list("", "", 1_000)) {
+            texts.put(name, ReplicatedYDocument.of(spaces.space(name), "document").read(page -> page.text("t").value()));
+        }
+        return texts;
+    }
+
+    private static void insert(Connection connection, String name, byte @Nullable [] data) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO documents VALUES (?, ?)")) {
+            insert.setString(1, name);
+            insert.setBytes(2, data);
+            insert.execute();
+        }
+    }
+
+    private int importing(String... options) {
+        printed.reset();
+        List<String> arguments = new ArrayList<>(List.of("editors"));
+        arguments.addAll(List.of(options));
+        return ImportCommand.run(arguments, out, out);
+    }
+
+    private void assertPrinted(String part) {
+        assertTrue(printed.toString(UTF_8).contains(part), printed.toString(UTF_8));
+    }
+
+    private void importsTable(String from, String binary, String into) throws Exception {
+        try (Connection old = DriverManager.getConnection(from);
+                Statement statement = old.createStatement()) {
+            statement.execute("CREATE TABLE documents (name varchar(255), data " + binary + ")");
+            insert(old, "team/notes", type("one"));
+            insert(old, "cut", Arrays.copyOf(source.encode(), 6));
+            insert(old, "null", null);
+            insert(old, "two\nlines", source.encode());
+            assertEquals(1, importing("--from", from, "--jdbc", into));
+            assertPrinted("1 imported, 0 unchanged, 3 refused");
+            assertPrinted("refused 'cut': its data is no Yjs update");
+            assertEquals(4, printed.toString(UTF_8).lines().count());
+
+            statement.execute("DELETE FROM documents WHERE name <> 'team/notes'");
+            assertEquals(0, importing("--from", from, "--jdbc", into));
+            assertPrinted("0 imported, 1 unchanged, 0 refused");
+            insert(old, "team/notes", type(" two"));
+            assertEquals(0, importing("--from", from, "--jdbc", into));
+            assertEquals(1, importing("--from", from, "--jdbc", into, "--table", "documents\" --"));
+            assertPrinted("cannot use");
+        }
+        try (SqlDatabase database = SqlDatabase.at(into);
+                Spaces spaces = Spaces.builder("test").store(database.store()).type(ReplicatedYDocument.type()).open()) {
+            assertEquals(Map.of("doc/team/notes", "one two"), texts(spaces));
+        }
+    }
+
+    private String file(String name) {
+        return SqlDatabase.SQLITE + folder.resolve(name);
+    }
+
+    @Test
+    void tableOfSqlite() throws Exception {
+        importsTable(file("db.sqlite"), "blob", file("editors.db"));
+    }
+
+    @Test
+    @Tag("slow")
+    void tableOfPostgres() throws Exception {
+        assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
+        String url = PostgresCluster.shared().newSchema();
+        importsTable(url, "bytea", url);
+    }
+
+    private void write(String name, byte[] data) throws Exception {
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.write(folder.resolve(name), data);
+    }
+
+    @Test
+    void folder_isImportedByWholeDocuments_andAgainKeepsLaterEdits() throws Exception {
+        byte[] first = type("a");
+        byte[] second = type("b");
+        byte[] third = type("c");
+        write("team%2Fc++ notes", source.encode());
+        write("parts/1", third);
+        write("parts/2", first);
+        write("parts/3", second);
+        write("gap/1", first);
+        write("gap/3", third);
+        write("late", third);
+        write("damaged/1", first);
+        write("damaged/2", "text".getBytes(UTF_8));
+        write("second version", source.encodeV2());
+        write("%FF", first);
+        write(".hidden", new byte[1]);
+        try (Spaces spaces = Spaces.builder("test").store(new MemoryStore()).open()) {
+            // snippet: yjs-import
+            YImport.Report report = YImport.into(spaces).fromFolder(folder); // or fromTable(connection, "documents")
+            Map<String, String> reasonsByName = report.refused();
+            // end
+            assertEquals(Set.of("gap", "late", "damaged", "second version", "%FF"), reasonsByName.keySet());
+            assertEquals(2, report.imported());
+            assertEquals(Map.of("doc/parts", "abc", "doc/team/c++ notes", "abc"), texts(spaces));
+
+            ReplicatedYDocument.of(spaces.space("doc/parts"), "document").update(page -> page.text("t").delete(0, 1));
+            assertEquals("0 imported, 2 unchanged, 5 refused", YImport.into(spaces).fromFolder(folder).toString());
+            assertEquals("bc", texts(spaces).get("doc/parts"));
+            assertEquals(2, YImport.into(spaces).withPrefix("old/").fromFolder(folder).imported());
+            assertEquals("abc", texts(spaces).get("old/parts"));
+        }
+    }
+
+    @Test
+    void missingSource_isNotCreated() {
+        assertEquals(1, importing("--from", file("typo.sqlite"), "--jdbc", file("editors.db")));
+        assertFalse(Files.exists(folder.resolve("typo.sqlite")));
+        assertEquals(2, importing("--from", folder.resolve("typo").toString(), "--jdbc", file("editors.db")));
+    }
+
+    private int serve(String option, String value) {
+        return ServeCommand.run(List.of("editors", "--jdbc", file("editors.db"), option, value), out, out);
+    }
+
+    @Test
+    void serve_refusesBadOptions_beforeItCreatesAnything() {
+        assertEquals(2, serve("--host", "0.0.0.0"));
+        assertPrinted("say who may with --access");
+        assertEquals(2, serve("--access", "no url"));
+        assertEquals(2, serve("--origins", "no origin"));
+        assertFalse(Files.exists(folder.resolve("editors.db")));
+    }
+
+    @Test
+    void serve_onAPortThatIsTaken_fails() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            assertEquals(1, serve("--port", String.valueOf(taken.getLocalPort())));
+            assertPrinted("--port");
+        }
+    }
+}

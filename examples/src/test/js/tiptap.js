@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tiptap with the provider of Hocuspocus and a copy in IndexedDB. The address of the page names the server and the user's token.
+import { HocuspocusProvider } from '@hocuspocus/provider'
+import { Editor } from '@tiptap/core'
+import Collaboration from '@tiptap/extension-collaboration'
+import Document from '@tiptap/extension-document'
+import Paragraph from '@tiptap/extension-paragraph'
+import Text from '@tiptap/extension-text'
+import { IndexeddbPersistence } from 'y-indexeddb'
+import * as Y from 'yjs'
+
+const settings = new URLSearchParams(location.search)
+const ydoc = new Y.Doc()
+window.copy = new IndexeddbPersistence('notes', ydoc)
+window.provider = new HocuspocusProvider({
+  url: settings.get('server'),
+  name: 'notes',
+  token: settings.get('token'),
+  document: ydoc,
+  maxDelay: 1000
+})
+window.editor = new Editor({
+  element: document.body,
+  extensions: [Document, Paragraph, Text, Collaboration.configure({ document: ydoc })]
+})
