@@ -101,7 +101,6 @@
     <jcstress.version>0.16</jcstress.version>
     <jazzer.version>0.30.0</jazzer.version>
     <fastcsv.version>4.1.0</fastcsv.version>
-    <java-websocket.version>1.6.0</java-websocket.version>
     <jetty.version>12.1.15</jetty.version>
     <jline.version>3.30.6</jline.version>
 

@@ -69,9 +69,12 @@
       <version>${caffeine.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.java-websocket</groupId>
-      <artifactId>Java-WebSocket</artifactId>
-      <version>${java-websocket.version}</version>
+      <groupId>org.crdt4j</groupId>
+      <artifactId>crdt-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>org.crdt4j</groupId>

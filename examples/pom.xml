@@ -106,11 +106,6 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-yjs</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.java-websocket</groupId>
-      <artifactId>Java-WebSocket</artifactId>
-      <version>${java-websocket.version}</version>
-    </dependency>
     <!-- For the snippet about Kafka Streams, whose store is in memory. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

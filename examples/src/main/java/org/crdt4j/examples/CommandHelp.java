@@ -82,7 +82,7 @@ final class CommandHelp {
                   --port PORT       default: 1234
                   --host HOST       address to listen on (default: 127.0.0.1); any other than loopback needs --access
                   --origins LIST    pages that may connect besides those on localhost, such as https://app.example.com, with commas
-                  --access URL      ask your application who may open a document; docs/yjs.md has the request and the answer
+                  --access URL      ask your application who may open a document; docs/integrations/yjs.md has the request and the answer
                 It runs until SIGTERM or Ctrl-C.
                 """),
             Map.entry("import", """

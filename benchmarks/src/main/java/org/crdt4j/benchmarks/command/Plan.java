@@ -53,6 +53,9 @@ final class Plan {
         }
         plan.addProbes();
         plan.addSpaces();
+        if (plan.wantsOneOf(Measure.EDITORS_HEAP)) {
+            plan.probes.add(Probe.EDITORS);
+        }
         return plan;
     }
 
@@ -87,7 +90,7 @@ final class Plan {
             case ELEMENTS -> bySize(measure, "size", sizes());
             case REPLICAS -> bySize(measure, "replicas", powers(3, isSmoke() ? 1 : 5));
             case VALUES -> bySize(measure, "bytes", isSmoke() ? new int[] {1 << 10} : kibibytes());
-            case HEAP, PAIR, CLUSTER, SPACES ->
+            case HEAP, PAIR, CLUSTER, SPACES, EDITORS ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));

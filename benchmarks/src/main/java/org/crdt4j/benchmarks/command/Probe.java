@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.crdt4j.benchmarks.change.ChangeProbe;
 import org.crdt4j.benchmarks.curve.HeapProbe;
 import org.crdt4j.benchmarks.delivery.BufferProbe;
+import org.crdt4j.benchmarks.editors.EditorsProbe;
 import org.crdt4j.benchmarks.network.ClusterProbe;
 import org.crdt4j.benchmarks.network.PairProbe;
 import org.crdt4j.benchmarks.report.Measure;
@@ -50,6 +51,10 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
+
+    /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds of warm-up and six that count. */
+    static final Probe EDITORS =
+            new Probe("servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "5", "3"), 100);
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);

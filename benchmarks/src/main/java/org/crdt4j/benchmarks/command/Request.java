@@ -56,6 +56,8 @@ record Request(
         NETWORK,
         /** Spaces on PostgreSQL. */
         SPACES,
+        /** Servers for Yjs editors. */
+        EDITORS,
         /** Generates the page and the reports from the stored results. */
         DOCS,
         /** Compares with the stored result. */
@@ -73,6 +75,7 @@ record Request(
                 case UPDATES -> Section.Kind.UPDATES;
                 case CHANGES -> Section.Kind.CHANGES;
                 case NETWORK -> Section.Kind.NETWORK;
+                case EDITORS -> Section.Kind.EDITORS;
                 case SPACES -> Section.Kind.SPACES;
                 default -> Section.Kind.WORKLOADS;
             };
@@ -148,7 +151,7 @@ record Request(
                         "--only: there is no " + name + "; there are " + String.join(", ", selectable()));
             }
         }
-        if (Set.of(Task.CHECK, Task.NETWORK, Task.SPACES).contains(task) && mode != Mode.FULL) {
+        if (Set.of(Task.CHECK, Task.NETWORK, Task.SPACES, Task.EDITORS).contains(task) && mode != Mode.FULL) {
             throw BenchException.usage(
                     "--" + task.name().toLowerCase(Locale.ROOT) + " cannot be combined with --quick or --smoke");
         }

@@ -15,18 +15,23 @@ import org.crdt4j.yjs.YText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An editor that speaks the protocol of y-websocket. Each change appends the time at which it was due. Deliveries are counted in the text
+ * An editor that speaks the protocol of y-websocket or of Hocuspocus. Each change appends the time at which it was due. Deliveries are counted in the text
  * that arrives, so they count however the server combines them.
  */
 final class Client implements WebSocket.Listener {
 
     private static final int SYNC = 0;
     private static final int AWARENESS = 1;
+    private static final int AUTHENTICATION = 2;
     private static final int STATE_VECTOR = 0;
     private static final int ANSWER = 1;
     private static final int UPDATE = 2;
 
-    final CompletableFuture<Boolean> synced = new CompletableFuture<>();
+    final CompletableFuture<Client> synced = new CompletableFuture<>();
+    final CompletableFuture<Boolean> filled = new CompletableFuture<>();
+
+    /* Hocuspocus begins each message with the name of the document. */
+    private final byte[] address;
     private final int id;
     private final LongConsumer arrived;
     private final YDocument document;
@@ -35,12 +40,17 @@ final class Client implements WebSocket.Listener {
     private CompletableFuture<WebSocket> sending = opened;
     private int cursorMoves;
 
-    Client(int id, LongConsumer arrived) {
+    /** @param name the document for Hocuspocus; null for y-websocket, which has it in the URL */
+    Client(int id, @Nullable String name, LongConsumer arrived) {
+        this.address = name == null ? new byte[0] : message(name.getBytes(StandardCharsets.UTF_8));
         this.id = id;
         this.arrived = arrived;
         document = new YDocument(id);
         document.text("notes");
         document.onChange(this::changed);
+        if (name != null) {
+            send(new byte[0], AUTHENTICATION, 0);
+        }
         send(document.stateVector(), SYNC, STATE_VECTOR);
     }
 
@@ -57,11 +67,16 @@ final class Client implements WebSocket.Listener {
         return document.text("notes").value();
     }
 
+    synchronized int paragraphs() {
+        return document.xml("default").size();
+    }
+
     private void changed(YChange change) {
         if (change.isLocal()) {
             send(change.update(), SYNC, UPDATE);
             return;
         }
+        filled.complete(true);
         change.text("notes").text().splices().stream()
                 .flatMap(splice -> Arrays.stream(splice.inserted().split(" ")))
                 .forEach(due -> arrived.accept(Long.parseLong(due)));
@@ -81,8 +96,9 @@ final class Client implements WebSocket.Listener {
         return out.toByteArray();
     }
 
-    private void send(byte[] content, int... kind) {
-        ByteBuffer message = ByteBuffer.wrap(message(content, kind));
+    private synchronized void send(byte[] content, int... kind) {
+        byte[] body = message(content, kind);
+        ByteBuffer message = ByteBuffer.allocate(address.length + body.length).put(address).put(body).flip();
         sending = sending.thenCompose(socket -> socket.sendBinary(message, true));
     }
 
@@ -94,11 +110,11 @@ final class Client implements WebSocket.Listener {
 
     @Override
     public synchronized @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean isLast) {
-        while (data.hasRemaining()) {
-            parts.write(data.get());
-        }
+        byte[] part = new byte[data.remaining()];
+        data.get(part);
+        parts.writeBytes(part);
         if (isLast) {
-            take(parts.toByteArray());
+            take(Arrays.copyOfRange(parts.toByteArray(), address.length, parts.size()));
             parts.reset();
         }
         return null;
@@ -117,7 +133,7 @@ final class Client implements WebSocket.Listener {
             send(document.updateSince(content), SYNC, ANSWER);
         } else {
             document.apply(content);
-            synced.complete(true);
+            synced.complete(this);
         }
     }
 }

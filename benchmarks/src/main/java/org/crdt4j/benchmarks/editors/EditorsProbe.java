@@ -1,139 +1,117 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.editors;
 
-import java.net.URI;
-import java.net.http.HttpClient;
+import com.google.gson.JsonArray;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Random;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
-import org.crdt4j.net.storage.DurableStorage;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.yjs.ReplicatedYDocument;
-import org.crdt4j.yjs.endpoint.YAccess;
-import org.crdt4j.yjs.endpoint.YEndpoint;
+import java.util.stream.Stream;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Results;
+import org.crdt4j.yjs.YDocument;
+import org.crdt4j.yjs.YText;
 
 /**
- * One node serves 1,000 clients in 200 documents over loopback WebSockets. Each client makes a change every five seconds. Prints the time
- * from when a change was due until each other client of its document has applied it, and fails if one is missing.
+ * Measures the heap of each server with few and with many stored pages, then its processor time and delays while clients type. It needs
+ * Node.js and npm. The 20 open pages have 50 paragraphs; the others have one, so that storing them takes seconds.
  */
 public final class EditorsProbe {
 
-    private static final int CLIENTS = 1_000;
-    private static final int DOCUMENTS = 200;
-    private static final int OTHERS = CLIENTS / DOCUMENTS - 1;
-    private static final int WARM_UP_ROUNDS = 2;
-    private static final long ROUND_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final int OPEN = 20;
+    private static final int PARAGRAPHS = 50;
+    private static final int PHRASES = 16;
 
-    private final int rounds;
-    private final List<Client> clients = new ArrayList<>();
-    private final Histogram micros = new ConcurrentHistogram(3);
+    /** The stored pages at first and later, the clients (a multiple of five), and their rounds before and during the measurement. */
+    record Sizes(int fewPages, int manyPages, int clients, int warmUps, int rounds) {}
 
-    /* how late the changes were made: the pauses of the machine and the JVM, which are part of the measured times */
-    private final Histogram floorMicros = new Histogram(3);
-    private final CountDownLatch missing;
-    private volatile long measuredFrom;
+    private final Path directory;
+    private final Sizes sizes;
+    private final JsonArray entries = new JsonArray();
+    private int pages;
 
-    private EditorsProbe(int rounds) {
-        this.rounds = rounds;
-        missing = new CountDownLatch((WARM_UP_ROUNDS + rounds) * CLIENTS * OTHERS);
+    private EditorsProbe(Path directory, Sizes sizes) {
+        this.directory = directory;
+        this.sizes = sizes;
     }
 
-    /** Takes the number of measured rounds of five seconds, and optionally a new directory for a durable storage. */
+    /** Runs the program. Arguments: the file to write, the two numbers of pages, the clients, and the rounds to warm up and to measure. */
     public static void main(String[] arguments) throws Exception {
-        ReplicaBuilder builder = Replica.builder("probe");
-        if (arguments.length > 1) {
-            builder.storage(DurableStorage.open(Path.of(arguments[1])));
-        }
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        try (Replica replica = builder.open()) {
-            YEndpoint<String> endpoint = new YEndpoint<>(replica, (document, user) -> YAccess.WRITE);
-            var unused = timer.scheduleWithFixedDelay(endpoint::resume, 100, 100, TimeUnit.MILLISECONDS);
-            Server server = new Server(endpoint);
-            server.start();
-            try {
-                EditorsProbe probe = new EditorsProbe(Integer.parseInt(arguments[0]));
-                probe.connect(server.port.get(1, TimeUnit.MINUTES));
-                probe.type();
-                probe.report(replica);
-            } finally {
-                timer.shutdownNow();
-                server.stop();
-            }
-        }
-    }
-
-    private void connect(int port) throws Exception {
-        HttpClient http = HttpClient.newHttpClient();
-        for (int id = 0; id < CLIENTS; id++) {
-            Client client = new Client(id, this::arrived);
-            URI address = URI.create("ws://127.0.0.1:" + port + "/" + id % DOCUMENTS);
-            http.newWebSocketBuilder().buildAsync(address, client).get(1, TimeUnit.MINUTES);
-            client.synced.get(1, TimeUnit.MINUTES);
-            clients.add(client);
-        }
-    }
-
-    private void arrived(long dueNanos) {
-        if (dueNanos - measuredFrom >= 0) {
-            micros.recordValue((System.nanoTime() - dueNanos) / 1_000);
-        }
-        missing.countDown();
-    }
-
-    /* Each client has a random phase, so changes also come in bursts. */
-    private void type() {
-        Random random = new Random(1);
-        long[] phases = random.longs(CLIENTS, 0, ROUND_NANOS).sorted().toArray();
-        List<Client> inTurn = new ArrayList<>(clients);
-        Collections.shuffle(inTurn, random);
-        long start = System.nanoTime();
-        measuredFrom = start + WARM_UP_ROUNDS * ROUND_NANOS;
-        for (int round = 0; round < WARM_UP_ROUNDS + rounds; round++) {
-            for (int turn = 0; turn < CLIENTS; turn++) {
-                long due = start + round * ROUND_NANOS + phases[turn];
-                while (due - System.nanoTime() > 0) {
-                    LockSupport.parkNanos(due - System.nanoTime());
+        int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
+        Path directory = Files.createTempDirectory("crdt-editors");
+        try {
+            Sizes sizes = new Sizes(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
+            Files.writeString(Path.of(arguments[0]), measure(directory, sizes).toString());
+        } finally {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
                 }
-                if (round >= WARM_UP_ROUNDS) {
-                    floorMicros.recordValue((System.nanoTime() - due) / 1_000);
-                }
-                inTurn.get(turn).type(due);
             }
         }
     }
 
-    private static void print(String what, Histogram times) {
-        System.out.printf(
-                Locale.ROOT,
-                "%s; ms: median %.1f, p99 %.1f, maximum %.1f%n",
-                what,
-                times.getValueAtPercentile(50) / 1e3,
-                times.getValueAtPercentile(99) / 1e3,
-                times.getMaxValue() / 1e3);
-    }
-
-    private void report(Replica replica) throws InterruptedException {
-        boolean isComplete = missing.await(30, TimeUnit.SECONDS);
-        print(micros.getTotalCount() + " of " + rounds * CLIENTS * OTHERS + " deliveries", micros);
-        print("floor, the delay of the timer", floorMicros);
-        for (int id = 0; id < CLIENTS; id++) {
-            String onServer = ReplicatedYDocument.of(replica, "doc/" + id % DOCUMENTS)
-                    .read(document -> document.text("notes").value());
-            if (!isComplete || !clients.get(id).text().equals(onServer)) {
-                throw new IllegalStateException("not every client has the text of the server");
+    static JsonArray measure(Path directory, Sizes sizes) throws Exception {
+        Contender.install(directory);
+        EditorsProbe probe = new EditorsProbe(directory, sizes);
+        for (int count : List.of(sizes.fewPages(), sizes.manyPages())) {
+            probe.store(count);
+            for (Contender contender : Contender.values()) {
+                probe.serve(contender);
             }
         }
+        return probe.entries;
+    }
+
+    private void store(int count) throws IOException, InterruptedException {
+        Path folder = Files.createDirectories(directory.resolve(Contender.PAGES));
+        byte[] full = page(PARAGRAPHS);
+        byte[] brief = page(1);
+        for (; pages < count; pages++) {
+            Files.write(folder.resolve("page-" + pages), pages < OPEN ? full : brief);
+        }
+        for (Contender contender : Contender.values()) {
+            contender.store(directory);
+        }
+    }
+
+    /* Each phrase is put before the last, so that it stays a piece of its own. */
+    private static byte[] page(int paragraphs) {
+        YDocument page = new YDocument(Integer.MAX_VALUE);
+        for (int paragraph = 0; paragraph < paragraphs; paragraph++) {
+            YText text = page.xml("default").insertElement(paragraph, "paragraph").insertText(0);
+            for (int phrase = 0; phrase < PHRASES; phrase++) {
+                text.insert(0, "some words, " + phrase + ". ");
+            }
+        }
+        return page.encode();
+    }
+
+    private void serve(Contender contender) throws Exception {
+        try (ServerProcess server = contender.serve(directory)) {
+            List<Client> readers = new ArrayList<>();
+            for (int page = 0; page < OPEN; page++) {
+                Client reader = server.connect(page, "page-" + page, due -> {}).join();
+                reader.filled.get(2, TimeUnit.MINUTES); // y-websocket is "synced" before it has loaded the page
+                readers.add(reader);
+            }
+            entries.add(Results.entry(Measure.EDITORS_HEAP, pages, contender.name(), server.heap()));
+            if (readers.stream().anyMatch(reader -> reader.paragraphs() != PARAGRAPHS)) {
+                throw new IllegalStateException(contender + " has not served the whole page");
+            }
+            if (pages == sizes.manyPages()) {
+                Typing typing = new Typing(server, sizes);
+                time(Measure.EDITORS_PROCESSOR, contender, typing.run());
+                time(Measure.EDITORS_MEDIAN, contender, typing.delays.getValueAtPercentile(50));
+                time(Measure.EDITORS_P99, contender, typing.delays.getValueAtPercentile(99));
+            }
+        }
+    }
+
+    private void time(Measure measure, Contender contender, long nanos) {
+        entries.add(Results.time(measure, sizes.clients(), contender.name(), nanos));
     }
 }

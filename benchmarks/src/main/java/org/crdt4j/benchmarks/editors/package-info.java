@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Many editors at one node, over WebSockets. */
+/** Our server for Yjs editors beside Hocuspocus and the server of y-websocket: each in a process of its own, with the same clients. */
 @NullMarked
 package org.crdt4j.benchmarks.editors;
 

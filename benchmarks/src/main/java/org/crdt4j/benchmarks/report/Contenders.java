@@ -19,6 +19,8 @@ final class Contenders {
             case "COMPRESSED" -> "ours, compressed";
             case "KOFRE" -> "Kofre";
             case "ATOMIX" -> "Atomix";
+            case "HOCUSPOCUS" -> "Hocuspocus";
+            case "Y_WEBSOCKET" -> "y-websocket";
             case "JGROUPS" -> "JGroups";
             case "RELEASE_0_2" -> "0.2.0";
             case "LOST_0" -> "ours, nothing lost";

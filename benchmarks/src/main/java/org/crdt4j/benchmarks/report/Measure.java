@@ -5,6 +5,7 @@ import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
+import static org.crdt4j.benchmarks.report.Section.EDITORS;
 import static org.crdt4j.benchmarks.report.Section.ELEMENTS;
 import static org.crdt4j.benchmarks.report.Section.HEAP;
 import static org.crdt4j.benchmarks.report.Section.OBJECTS;
@@ -246,6 +247,12 @@ public enum Measure {
 
     CACHE_HIT(CACHE, "cache", "a hit", "CacheHit.ours"),
     CACHE_PLAIN(CACHE, "cache", "a hit in Caffeine", "CacheHit.caffeine"),
+
+    EDITORS_HEAP(EDITORS, "editors", "live heap with N stored pages, 20 open", "editors-heap", Target.absolute(30e6)),
+    EDITORS_PROCESSOR(
+            EDITORS, "editors", "processor time a second while N clients type", "editors-processor", Target.timesBestPeer(0.5)),
+    EDITORS_MEDIAN(EDITORS, "editors", "an edit to another client, median", "editors-median"),
+    EDITORS_P99(EDITORS, "editors", "an edit to another client, p99", "editors-p99", Target.timesBestPeer(1)),
 
     SIMULATED_MEDIAN(SIMULATED, "cluster", "a change is everywhere, median", "simulated-median"),
     SIMULATED_WORST(SIMULATED, "cluster", "a change is everywhere, slowest", "simulated-worst"),

@@ -99,6 +99,9 @@ public record Run(
         return switch (kind) {
             case NETWORK -> "at fixed rates";
             case SPACES -> "ours and the floor in turns; the round with the median ratio";
+            case EDITORS ->
+                "one server after the other; five clients in a document, each with a word and a cursor every two seconds;"
+                        + " only ours stores an edit before it passes it on";
             case SIMULATED -> "on virtual time";
             default -> "sizes only";
         };

@@ -54,6 +54,7 @@ public final class RunPages {
         List<String> lines = new ArrayList<>(new Table(workloads(result)).behind());
         lines.addAll(OwnTables.deliveryBehind(result.results()));
         lines.addAll(new Table(new Comparison(result.results().figures(Section.CLUSTER))).behind());
+        lines.addAll(new Table(new Comparison(result.results().figures(Section.EDITORS))).behind());
         lines.addAll(spaces(result.results()).behind());
         return lines;
     }
@@ -99,7 +100,7 @@ public final class RunPages {
     private static List<Section> tables(SuiteResult result) {
         return Stream.concat(
                         curves(result).stream(),
-                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE))
+                        Stream.of(Section.TEXT, Section.UPDATES, Section.OBJECTS, Section.STORAGE, Section.EDITORS))
                 .toList();
     }
 

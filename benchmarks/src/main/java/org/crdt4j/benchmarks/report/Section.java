@@ -37,6 +37,8 @@ public enum Section {
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
     /** The cache of the Spring Boot starter. */
     CACHE(Kind.PAGE, "A cache hit"),
+    /** Our server for Yjs beside those of npm. */
+    EDITORS(Kind.EDITORS, "Servers for Yjs editors"),
     /** An increasing number of nodes, on virtual time. */
     SIMULATED(Kind.SIMULATED, "A simulated cluster of N nodes");
 
@@ -78,6 +80,8 @@ public enum Section {
         NETWORK,
         /** Spaces on PostgreSQL. */
         SPACES,
+        /** Servers for Yjs editors. */
+        EDITORS,
         /** Nodes on virtual time; a test in crdt-net generates the figures. */
         SIMULATED
     }

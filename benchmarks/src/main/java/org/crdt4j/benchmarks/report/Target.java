@@ -20,6 +20,8 @@ public record Target(Kind kind, double limit) {
         NONE,
         /** Multiples of the floor's figure. */
         TIMES_FLOOR,
+        /** Multiples of the smallest figure of the others. */
+        TIMES_BEST_PEER,
         /** Nanoseconds or bytes, like the figure. */
         ABSOLUTE
     }
@@ -29,6 +31,11 @@ public record Target(Kind kind, double limit) {
         return new Target(Kind.TIMES_FLOOR, limit);
     }
 
+    /** Creates a target relative to the best of the others. */
+    static Target timesBestPeer(double limit) {
+        return new Target(Kind.TIMES_BEST_PEER, limit);
+    }
+
     /** Creates a target in nanoseconds or bytes. */
     static Target absolute(double limit) {
         return new Target(Kind.ABSOLUTE, limit);
@@ -36,12 +43,15 @@ public record Target(Kind kind, double limit) {
 
     /** Returns whether a row misses the target; empty without a target, or if a figure is missing. */
     Optional<Boolean> missed(Comparison.Row row) {
-        if (kind == Kind.NONE) {
-            return Optional.empty();
-        }
-        Optional<Double> reached = kind == Kind.TIMES_FLOOR
-                ? row.ratio(Comparison.OURS, Comparison.FLOOR)
-                : row.figure(Comparison.OURS).map(Figure::value);
+        Optional<Double> reached = switch (kind) {
+            case NONE -> Optional.empty();
+            case TIMES_FLOOR -> row.ratio(Comparison.OURS, Comparison.FLOOR);
+            case TIMES_BEST_PEER -> row.figures().keySet().stream()
+                    .filter(other -> !other.equals(Comparison.OURS))
+                    .flatMap(other -> row.ratio(Comparison.OURS, other).stream())
+                    .max(Double::compare);
+            case ABSOLUTE -> row.figure(Comparison.OURS).map(Figure::value);
+        };
         return reached.map(value -> value > limit);
     }
 
@@ -50,6 +60,7 @@ public record Target(Kind kind, double limit) {
         return switch (kind) {
             case NONE -> "";
             case TIMES_FLOOR -> Quantity.ratio(limit);
+            case TIMES_BEST_PEER -> Quantity.ratio(limit) + " of the best peer";
             case ABSOLUTE -> Quantity.of(limit, unit);
         };
     }

@@ -161,6 +161,12 @@ class PlanTest {
     }
 
     @Test
+    void editors_areMeasuredOnlyOnRequest() throws BenchException {
+        assertEquals(List.of(Probe.EDITORS), plan("--editors").probes());
+        assertFalse(plan().probes().contains(Probe.EDITORS));
+    }
+
+    @Test
     void pattern_meansOneBenchmarkOnly() {
         for (Measure measure : Measure.values()) {
             if (measure.isTimed()) {

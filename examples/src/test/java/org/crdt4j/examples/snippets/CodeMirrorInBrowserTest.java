@@ -35,9 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 final class CodeMirrorInBrowserTest {
 
-    private static final Path SOURCES = Path.of("src", "test", "js");
-    private static final Path BUILT = Path.of("target", "codemirror").toAbsolutePath();
     private static final String TEXT = "view.state.doc.toString()";
+    private static Path built;
 
     /* Chromium's helpers may still write into it while they end. */
     @TempDir(cleanup = CleanupMode.NEVER)
@@ -56,26 +55,7 @@ final class CodeMirrorInBrowserTest {
 
     @BeforeAll
     static void bundle() throws Exception {
-        Files.createDirectories(BUILT);
-        for (String file : List.of("package.json", "package-lock.json", "editor.js")) {
-            Files.copy(SOURCES.resolve(file), BUILT.resolve(file), StandardCopyOption.REPLACE_EXISTING);
-        }
-        run("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
-        run("npx", "--no", "--", "esbuild", "editor.js", "--bundle", "--outfile=bundle.js");
-    }
-
-    private static void run(String... command) throws Exception {
-        Process process;
-        try {
-            process = new ProcessBuilder(command)
-                    .directory(BUILT.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException missing) {
-            process = abort("There is no npm here: CodeMirror was NOT tested.");
-        }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
+        built = PageBundles.build("editor.js");
     }
 
     private void openAtTwoNodes() throws Exception {
@@ -102,7 +82,7 @@ final class CodeMirrorInBrowserTest {
         Chromium window = new Chromium(profiles.resolve(name));
         opened.push(window);
         Path page = Files.writeString(
-                BUILT.resolve(name + ".html"),
+                built.resolve(name + ".html"),
                 "<body data-server=\"ws://127.0.0.1:" + port + "\"><script src=\"bundle.js\"></script>");
         window.open(page.toUri().toString());
         window.await(TEXT + " === '|'");

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.editors;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The servers, and how they are started in a working directory. */
+enum Contender {
+    OURS,
+    HOCUSPOCUS,
+    Y_WEBSOCKET;
+
+    /** The folder with a file for each page. */
+    static final String PAGES = "pages";
+
+    /** Installs the peers from npm. */
+    static void install(Path directory) throws IOException, InterruptedException {
+        for (String file : List.of("package.json", "package-lock.json", "peers.js")) {
+            try (InputStream content = Objects.requireNonNull(Contender.class.getResourceAsStream(file))) {
+                Files.copy(content, directory.resolve(file));
+            }
+        }
+        run(directory, List.of("npm", "ci", "--loglevel=error", "--prefer-offline", "--ignore-scripts", "--no-audit"));
+    }
+
+    /** Takes the pages into its storage. Hocuspocus reads them where they are. */
+    void store(Path directory) throws IOException, InterruptedException {
+        if (this != HOCUSPOCUS) {
+            run(directory, command("store"));
+        }
+    }
+
+    ServerProcess serve(Path directory) throws IOException {
+        return new ServerProcess(this, builder(directory, command("serve")).start());
+    }
+
+    private List<String> command(String what) {
+        List<String> command = new ArrayList<>();
+        if (this == OURS) {
+            List<String> classes = new ArrayList<>();
+            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+                classes.add(Path.of(entry).toAbsolutePath().toString());
+            }
+            command.addAll(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-Xmx512m",
+"-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", // other peers bring a logger that would print each frame
+"-Dslf4j.internal.verbosity=WARN",
+                    "-cp",
+                    String.join(File.pathSeparator, classes),
+                    OurServer.class.getName()));
+        } else {
+            command.addAll(List.of("node", "--expose-gc", "peers.js", name()));
+        }
+        command.addAll(List.of(what, PAGES, name() + ".db"));
+        return command;
+    }
+
+    private static void run(Path directory, List<String> command) throws IOException, InterruptedException {
+        ProcessBuilder builder = builder(directory, command).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        if (builder.start().waitFor() != 0) {
+            throw new IOException(command.get(0) + " has failed");
+        }
+    }
+
+    private static ProcessBuilder builder(Path directory, List<String> command) {
+        return new ProcessBuilder(command).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+    }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.benchmarks.editors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.crdt4j.benchmarks.report.Figure;
+import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.benchmarks.report.Results;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Timeout(600)
+final class EditorsProbeTest {
+
+    @Test
+    void everyServer_servesItsPages_andPassesOnEveryEdit(@TempDir Path directory) throws Exception {
+        try {
+            new ProcessBuilder("npm", "--version").start().waitFor();
+        } catch (IOException missing) {
+            abort("There is no npm here: the benchmark of editors was NOT tested.");
+        }
+        Results results = new Results(EditorsProbe.measure(directory, new EditorsProbe.Sizes(20, 30, 10, 0, 1)));
+        assertEquals(
+                Map.of(
+                        Measure.EDITORS_HEAP, 6L,
+                        Measure.EDITORS_PROCESSOR, 3L,
+                        Measure.EDITORS_MEDIAN, 3L,
+                        Measure.EDITORS_P99, 3L),
+                results.figures().stream().collect(Collectors.groupingBy(Figure::measure, Collectors.counting())));
+    }
+}
