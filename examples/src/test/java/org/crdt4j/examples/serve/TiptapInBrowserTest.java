@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TiptapInBrowserTest {
 
     private static final String TEXT = "editor.getText({ blockSeparator: '|' })";
+    private static final String END = "editor.state.doc.content.size - 1";
     private static final String SAVED = "provider.synced && provider.unsyncedChanges === 0";
 
     /* Chromium's helpers may still write into it while they end. */
@@ -65,7 +66,7 @@ final class TiptapInBrowserTest {
         ann = window("ann");
         bob = window("bob");
         focus(ann, "2");
-        focus(bob, "'end'");
+        focus(bob, END);
 
         type(5);
         ann.await(SAVED);
@@ -83,7 +84,7 @@ final class TiptapInBrowserTest {
         bob.await("window.kept");
         bob.reload();
         bob.await("copy.synced && " + TEXT + ".endsWith('" + lower + "')");
-        focus(bob, "'end'");
+        focus(bob, END);
         type(2);
         startServer();
         type(5);
@@ -105,8 +106,7 @@ final class TiptapInBrowserTest {
     }
 
     private static void focus(Chromium window, String position) throws Exception {
-        window.evaluate("editor.commands.focus(" + position + "); 0");
-        window.await("editor.isFocused");
+        window.evaluate("editor.view.focus(); editor.commands.setTextSelection(" + position + ")");
     }
 
     /* It serves the page, and lets every token write. */
