@@ -41,8 +41,7 @@ public final class Main {
                     InspectCommand.USAGE,
                     "a page about a cluster",
                     InspectCommand::run),
-            new Command(
-                    "serve", "editors [...]", ServeCommand.USAGE, "a server for Yjs editors", ServeCommand::run),
+            new Command("serve", "editors [...]", ServeCommand.USAGE, "a server for Yjs editors", ServeCommand::run),
             new Command(
                     "import",
                     "editors --from URL|DIR [...]",

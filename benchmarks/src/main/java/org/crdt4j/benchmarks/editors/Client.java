@@ -98,7 +98,10 @@ final class Client implements WebSocket.Listener {
 
     private synchronized void send(byte[] content, int... kind) {
         byte[] body = message(content, kind);
-        ByteBuffer message = ByteBuffer.allocate(address.length + body.length).put(address).put(body).flip();
+        ByteBuffer message = ByteBuffer.allocate(address.length + body.length)
+                .put(address)
+                .put(body)
+                .flip();
         sending = sending.thenCompose(socket -> socket.sendBinary(message, true));
     }
 

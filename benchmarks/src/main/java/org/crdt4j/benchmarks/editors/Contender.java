@@ -50,8 +50,9 @@ enum Contender {
             command.addAll(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx512m",
-"-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", // other peers bring a logger that would print each frame
-"-Dslf4j.internal.verbosity=WARN",
+                    "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", // other peers bring a logger that would print
+                    // each frame
+                    "-Dslf4j.internal.verbosity=WARN",
                     "-cp",
                     String.join(File.pathSeparator, classes),
                     OurServer.class.getName()));

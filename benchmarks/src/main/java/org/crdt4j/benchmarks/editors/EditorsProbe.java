@@ -82,7 +82,8 @@ public final class EditorsProbe {
     private static byte[] page(int paragraphs) {
         YDocument page = new YDocument(Integer.MAX_VALUE);
         for (int paragraph = 0; paragraph < paragraphs; paragraph++) {
-            YText text = page.xml("default").insertElement(paragraph, "paragraph").insertText(0);
+            YText text =
+                    page.xml("default").insertElement(paragraph, "paragraph").insertText(0);
             for (int phrase = 0; phrase < PHRASES; phrase++) {
                 text.insert(0, "some words, " + phrase + ". ");
             }

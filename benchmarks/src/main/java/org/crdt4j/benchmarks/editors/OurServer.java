@@ -31,7 +31,10 @@ final class OurServer {
                 while (System.in.read() == '\n') {
                     System.gc();
                     System.gc();
-                    System.out.println("= " + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+                    System.out.println("= "
+                            + ManagementFactory.getMemoryMXBean()
+                                    .getHeapMemoryUsage()
+                                    .getUsed());
                 }
             }
         }

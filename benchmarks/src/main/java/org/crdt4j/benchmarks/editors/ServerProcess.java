@@ -14,7 +14,8 @@ import java.util.function.LongConsumer;
 final class ServerProcess implements AutoCloseable {
 
     /* One thread for all clients, which leaves the other processors to the server. */
-    private final HttpClient http = HttpClient.newBuilder().executor(Runnable::run).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().executor(Runnable::run).build();
     private final Contender contender;
     private final Process process;
     private final BufferedReader output;

@@ -47,7 +47,9 @@ final class Typing {
         }
         long used = server.processorNanos() - before;
         for (int id = 0; id < clients.size(); id++) {
-            if (!clients.get(id).text().equals(clients.get(id - id % IN_A_DOCUMENT).text())) {
+            if (!clients.get(id)
+                    .text()
+                    .equals(clients.get(id - id % IN_A_DOCUMENT).text())) {
                 throw new IllegalStateException("the clients of a document differ");
             }
         }
@@ -75,7 +77,8 @@ final class Typing {
     /* Each client has a random phase, so edits also come in bursts. Returns the processor time at the end of the warm-up. */
     private long type() {
         Random random = new Random(1);
-        long[] phases = random.longs(clients.size(), 0, ROUND.toNanos()).sorted().toArray();
+        long[] phases =
+                random.longs(clients.size(), 0, ROUND.toNanos()).sorted().toArray();
         List<Client> inTurn = new ArrayList<>(clients);
         Collections.shuffle(inTurn, random);
         long before = server.processorNanos();

@@ -250,7 +250,11 @@ public enum Measure {
 
     EDITORS_HEAP(EDITORS, "editors", "live heap with N stored pages, 20 open", "editors-heap", Target.absolute(30e6)),
     EDITORS_PROCESSOR(
-            EDITORS, "editors", "processor time a second while N clients type", "editors-processor", Target.timesBestPeer(0.5)),
+            EDITORS,
+            "editors",
+            "processor time a second while N clients type",
+            "editors-processor",
+            Target.timesBestPeer(0.5)),
     EDITORS_MEDIAN(EDITORS, "editors", "an edit to another client, median", "editors-median"),
     EDITORS_P99(EDITORS, "editors", "an edit to another client, p99", "editors-p99", Target.timesBestPeer(1)),
 

@@ -46,10 +46,11 @@ public record Target(Kind kind, double limit) {
         Optional<Double> reached = switch (kind) {
             case NONE -> Optional.empty();
             case TIMES_FLOOR -> row.ratio(Comparison.OURS, Comparison.FLOOR);
-            case TIMES_BEST_PEER -> row.figures().keySet().stream()
-                    .filter(other -> !other.equals(Comparison.OURS))
-                    .flatMap(other -> row.ratio(Comparison.OURS, other).stream())
-                    .max(Double::compare);
+            case TIMES_BEST_PEER ->
+                row.figures().keySet().stream()
+                        .filter(other -> !other.equals(Comparison.OURS))
+                        .flatMap(other -> row.ratio(Comparison.OURS, other).stream())
+                        .max(Double::compare);
             case ABSOLUTE -> row.figure(Comparison.OURS).map(Figure::value);
         };
         return reached.map(value -> value > limit);

@@ -50,8 +50,9 @@ public final class SqlDatabase implements AutoCloseable {
         // A password in the wrong place would be taken for a part of the host or of the database's name.
         Properties parts = url.matches("[^?]*[@;&=].*") ? null : Driver.parseURL(url, null);
         if (parts == null) {
-            throw new UsageException("a database is jdbc:postgresql://HOST:PORT/DATABASE?user=USER&password=PASSWORD or "
-                    + SQLITE + "FILE");
+            throw new UsageException(
+                    "a database is jdbc:postgresql://HOST:PORT/DATABASE?user=USER&password=PASSWORD or " + SQLITE
+                            + "FILE");
         }
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(url);
@@ -99,7 +100,8 @@ public final class SqlDatabase implements AutoCloseable {
         Throwable cause = failure.getCause();
         String reason = String.valueOf((cause == null ? failure : cause).getMessage());
         reason = password.isEmpty() ? reason : reason.replace(password, "***");
-        return new IOException("cannot use " + name + ": " + reason.lines().findFirst().orElse(""));
+        return new IOException(
+                "cannot use " + name + ": " + reason.lines().findFirst().orElse(""));
     }
 
     @Override

@@ -76,7 +76,8 @@ final class Editors implements AutoCloseable, EditorServer.Neighbours {
     @Override
     public synchronized List<String> socketsFrom(EditorNode node) {
         return Stream.concat(Stream.of(node), servers.keySet().stream().filter(other -> other != node))
-                .map(each -> each.replica().name() + " ws://127.0.0.1:" + each.sockets().port())
+                .map(each -> each.replica().name() + " ws://127.0.0.1:"
+                        + each.sockets().port())
                 .toList();
     }
 

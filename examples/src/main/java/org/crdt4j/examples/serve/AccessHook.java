@@ -63,7 +63,8 @@ final class AccessHook implements Function<YRequest, YGrant> {
         if (!HEADER.matcher(request.token()).matches()) {
             return YGrant.none();
         }
-        String document = URLEncoder.encode(request.document(), StandardCharsets.UTF_8).replace("+", "%20");
+        String document =
+                URLEncoder.encode(request.document(), StandardCharsets.UTF_8).replace("+", "%20");
         HttpRequest.Builder question =
                 HttpRequest.newBuilder(URI.create(start + document)).header("Accept", "application/json");
         if (!request.token().isEmpty()) {
@@ -87,7 +88,9 @@ final class AccessHook implements Function<YRequest, YGrant> {
     private HttpResponse<String> send(HttpRequest question) {
         CompletableFuture<HttpResponse<String>> answer = http.sendAsync(question, HttpResponse.BodyHandlers.ofString());
         try {
-            return answer.copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+            return answer.copy()
+                    .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .join();
         } catch (CompletionException failure) {
             answer.cancel(true);
             throw new IllegalStateException("the URL of --access does not answer", failure.getCause());

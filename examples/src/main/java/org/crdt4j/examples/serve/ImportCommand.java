@@ -40,10 +40,13 @@ public final class ImportCommand {
             }
             Path folder = Path.of(from);
             if (!Files.isDirectory(folder) || options.find("--table").isPresent()) {
-                throw new UsageException("--from takes jdbc:sqlite:FILE, jdbc:postgresql://..., or a folder without --table");
+                throw new UsageException(
+                        "--from takes jdbc:sqlite:FILE, jdbc:postgresql://..., or a folder without --table");
             }
             return Documents.with(
-                    options, PROCESS, (spaces, into) -> print(YImport.into(spaces).fromFolder(folder), into, out, err));
+                    options,
+                    PROCESS,
+                    (spaces, into) -> print(YImport.into(spaces).fromFolder(folder), into, out, err));
         });
     }
 

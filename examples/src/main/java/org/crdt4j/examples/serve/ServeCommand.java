@@ -21,7 +21,8 @@ import org.crdt4j.server.YServer;
 public final class ServeCommand {
 
     /** The options. */
-    public static final String USAGE = "editors [--jdbc URL] [--port PORT] [--host HOST] [--origins LIST] [--access URL]";
+    public static final String USAGE =
+            "editors [--jdbc URL] [--port PORT] [--host HOST] [--origins LIST] [--access URL]";
 
     private static final int PORT = 1234;
 
@@ -46,7 +47,8 @@ public final class ServeCommand {
                     try (YServer server = start(builder)) {
                         String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + server.port();
                         out.println("Editors connect to ws://" + address);
-                        out.println("Their documents are kept by " + database + ". Press Ctrl-C or send SIGTERM to stop.");
+                        out.println(
+                                "Their documents are kept by " + database + ". Press Ctrl-C or send SIGTERM to stop.");
                         end.await();
                         return Job.DONE;
                     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,10 @@ final class AccessHookTest {
 
     @BeforeEach
     void start() throws IOException, UsageException {
-        application = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/", exchange -> {
-            asked.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization") + " "
+            asked.add(exchange.getRequestURI() + " "
+                    + exchange.getRequestHeaders().getFirst("Authorization") + " "
                     + exchange.getRequestHeaders().getFirst("Cookie"));
             exchange.getResponseHeaders().add("Location", "/login");
             exchange.sendResponseHeaders(status, 0);
@@ -82,7 +84,8 @@ final class AccessHookTest {
     @Test
     void unclearAnswers_neitherGrantNorRefuse() {
         assertThrows(IllegalStateException.class, () -> ask("t", 500, WRITE));
-        for (String unclear : List.of("", "<html>", "{\"access\": \"write\"}", WRITE.replace("}", ", \"seconds\": \"9\"}"))) {
+        for (String unclear :
+                List.of("", "<html>", "{\"access\": \"write\"}", WRITE.replace("}", ", \"seconds\": \"9\"}"))) {
             assertThrows(IllegalStateException.class, () -> ask("t", 200, unclear), unclear);
         }
     }

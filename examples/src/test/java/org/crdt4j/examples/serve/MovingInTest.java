@@ -54,7 +54,10 @@ final class MovingInTest {
     private static Map<String, String> texts(Spaces spaces) {
         Map<String, String> texts = new TreeMap<>();
         for (String name : spaces.list("", "", 1_000)) {
-            texts.put(name, ReplicatedYDocument.of(spaces.space(name), "document").read(page -> page.text("t").value()));
+            texts.put(
+                    name,
+                    ReplicatedYDocument.of(spaces.space(name), "document")
+                            .read(page -> page.text("t").value()));
         }
         return texts;
     }
@@ -100,7 +103,10 @@ final class MovingInTest {
             assertPrinted("cannot use");
         }
         try (SqlDatabase database = SqlDatabase.at(into);
-                Spaces spaces = Spaces.builder("test").store(database.store()).type(ReplicatedYDocument.type()).open()) {
+                Spaces spaces = Spaces.builder("test")
+                        .store(database.store())
+                        .type(ReplicatedYDocument.type())
+                        .open()) {
             assertEquals(Map.of("doc/team/notes", "one two"), texts(spaces));
         }
     }
@@ -153,10 +159,15 @@ final class MovingInTest {
             assertEquals(2, report.imported());
             assertEquals(Map.of("doc/parts", "abc", "doc/team/c++ notes", "abc"), texts(spaces));
 
-            ReplicatedYDocument.of(spaces.space("doc/parts"), "document").update(page -> page.text("t").delete(0, 1));
-            assertEquals("0 imported, 2 unchanged, 5 refused", YImport.into(spaces).fromFolder(folder).toString());
+            ReplicatedYDocument.of(spaces.space("doc/parts"), "document")
+                    .update(page -> page.text("t").delete(0, 1));
+            assertEquals(
+                    "0 imported, 2 unchanged, 5 refused",
+                    YImport.into(spaces).fromFolder(folder).toString());
             assertEquals("bc", texts(spaces).get("doc/parts"));
-            assertEquals(2, YImport.into(spaces).withPrefix("old/").fromFolder(folder).imported());
+            assertEquals(
+                    2,
+                    YImport.into(spaces).withPrefix("old/").fromFolder(folder).imported());
             assertEquals("abc", texts(spaces).get("old/parts"));
         }
     }
@@ -183,7 +194,7 @@ final class MovingInTest {
 
     @Test
     void serve_onAPortThatIsTaken_fails() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertEquals(1, serve("--port", String.valueOf(taken.getLocalPort())));
             assertPrinted("--port");
         }

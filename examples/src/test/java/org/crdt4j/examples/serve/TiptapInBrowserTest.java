@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,8 @@ final class TiptapInBrowserTest {
 
         type(3);
         // A read waits for the earlier writes. After the reload, only IndexedDB has these words of Bob.
-        bob.evaluate("copy.db.transaction('updates').objectStore('updates').count().onsuccess = () => { window.kept = true }; 0");
+        bob.evaluate(
+                "copy.db.transaction('updates').objectStore('updates').count().onsuccess = () => { window.kept = true }; 0");
         bob.await("window.kept");
         bob.reload();
         bob.await("copy.synced && " + TEXT + ".endsWith('" + lower + "')");
@@ -111,7 +113,7 @@ final class TiptapInBrowserTest {
 
     /* It serves the page, and lets every token write. */
     private void startApplication(String bundle) throws IOException {
-        HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext("/", exchange -> answer(exchange, "text/html", "<body><script src='bundle.js'></script>"));
         http.createContext("/bundle.js", exchange -> answer(exchange, "text/javascript", bundle));
         http.createContext("/access", exchange -> {

@@ -114,8 +114,7 @@ public final class YImport {
     }
 
     private static String decoded(String file) {
-        return Handshake.of("/" + file.replace("?", "%3F"), Map.of(), null)
-                .path();
+        return Handshake.of("/" + file.replace("?", "%3F"), Map.of(), null).path();
     }
 
     private static List<Arrivals.Update> updates(Path entry) throws IOException {
@@ -133,7 +132,8 @@ public final class YImport {
     private static List<Path> entries(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
-                    .sorted(Comparator.comparingInt((Path entry) -> entry.toString().length())
+                    .sorted(Comparator.comparingInt(
+                                    (Path entry) -> entry.toString().length())
                             .thenComparing(Path::toString))
                     .toList();
         }
