@@ -23,7 +23,7 @@ public final class Loopback {
     }
 
     /** {@return whether the header Origin names a page of this machine} */
-    public static boolean isOrigin(@Nullable String origin) {
+    private static boolean isOrigin(@Nullable String origin) {
         return origin != null && origin.startsWith(HTTP) && isHost(origin.substring(HTTP.length()));
     }
 
