@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -15,6 +17,7 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> exte
 
     private final Supplier<T> factory;
     private final WireFormat<S> stateFormat;
+    private volatile @Nullable CrdtType<?, ?, ?> stateBased;
 
     /**
      * Creates a type.
@@ -51,5 +54,16 @@ public final class OpType<T extends OpCrdt<O, S, ?>, O, S extends Delta<S>> exte
     /** Returns the format of the states. */
     public WireFormat<S> stateFormat() {
         return stateFormat;
+    }
+
+    /** Returns the state-based form of this type, which is created at the first call. Each object refers to it, also a deleted one. */
+    @InternalApi
+    public CrdtType<?, ?, ?> stateBased(Supplier<CrdtType<?, ?, ?>> creation) {
+        CrdtType<?, ?, ?> form = stateBased;
+        if (form == null) {
+            form = creation.get();
+            stateBased = form;
+        }
+        return form;
     }
 }

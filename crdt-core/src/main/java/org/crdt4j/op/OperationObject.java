@@ -83,8 +83,14 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
      * @param <C> its change reports
      * @return the type for a replica
      */
+    @SuppressWarnings("unchecked") // only this method creates the form
     public static <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C>
             LatticeType<OperationObject<T, O, S, C>, OperationLog<O, S>, C> of(OpType<T, O, S> type) {
+        return (LatticeType<OperationObject<T, O, S, C>, OperationLog<O, S>, C>) type.stateBased(() -> newType(type));
+    }
+
+    private static <T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C>
+            LatticeType<OperationObject<T, O, S, C>, OperationLog<O, S>, C> newType(OpType<T, O, S> type) {
         return new LatticeType<>(
                 nameOf(type),
                 OperationLog.none(type.bottom()),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.year;
 
+import org.crdt4j.op.OpText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,6 +50,10 @@ final class SimulatedYearTest {
     private static final long HEAP_OF_A_POD = 300;
     private static final long BYTES_OF_A_POD = 130;
 
+    /* what a deleted operation-based object costs for good: its name and its generation */
+    private static final long HEAP_OF_A_NAME = 350;
+    private static final long BYTES_OF_A_NAME = 90;
+
     private record Size(long heap, long disk, long newcomer) {}
 
     private final Random random = new Random(SEED);
@@ -96,10 +101,10 @@ final class SimulatedYearTest {
         checkValues();
         Size first = sizes.get(36);
         Size last = sizes.get(360);
-        int pods = 360 - 36;
-        assertTrue(last.heap <= 1.2 * first.heap + pods * HEAP_OF_A_POD, sizes::toString);
-        assertTrue(last.disk <= 1.2 * first.disk + pods * BYTES_OF_A_POD, sizes::toString);
-        assertTrue(last.newcomer <= 1.2 * first.newcomer + pods * BYTES_OF_A_POD, sizes::toString);
+        int days = 360 - 36;
+        assertTrue(last.heap <= 1.2 * first.heap + days * (HEAP_OF_A_POD + HEAP_OF_A_NAME), sizes::toString);
+        assertTrue(last.disk <= 1.2 * first.disk + days * (BYTES_OF_A_POD + BYTES_OF_A_NAME), sizes::toString);
+        assertTrue(last.newcomer <= 1.2 * first.newcomer + days * (BYTES_OF_A_POD + BYTES_OF_A_NAME), sizes::toString);
     }
 
     private void incidents(int day) {
@@ -134,6 +139,8 @@ final class SimulatedYearTest {
         talk(pod, eu, pod.capabilities());
         talk(pod, eu, pod.digest());
         pod.counter("requests").increment();
+        eu.operations("draft/" + day, OpText.type()).update(text -> text.insert(0, "lorem ipsum"));
+        us.operations("draft/" + (day - 7), OpText.type()).delete();
         for (int round = 0; round < ROUNDS_A_DAY; round++) {
             Replica writer = present.get(random.nextInt(present.size()));
             for (int step = 0; step < STEPS_A_ROUND; step++) {
@@ -193,6 +200,7 @@ final class SimulatedYearTest {
         assertEquals(churn.liveSessions().size() + 2, eu.counterMap("views").size());
         assertEquals(360, eu.counter("requests").value());
         assertFalse(eu.names().contains("cart/0"));
+        assertEquals(7, eu.names().stream().filter(name -> name.startsWith("draft/")).count());
         assertEquals(Map.of(), eu.compaction().waitsFor());
     }
 
