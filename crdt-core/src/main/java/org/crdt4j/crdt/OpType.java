@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import org.crdt4j.annotation.InternalApi;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.crdt4j.annotation.InternalApi;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The descriptor of an operation-based type, used by replicas, codecs and laws. Immutable.

@@ -271,6 +271,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 : new Recovery(state, protocol().synchronizer, unreadable, assemblies).restore(storage, journal);
         boolean isGone = (storage.mayHaveForgotten() || storage.mayBeEarlier()) && !storage.isCopy();
         retirement.opened(before, isGone);
+        if (storage.isCopy() && before != null && before.id() != state.id().id()) {
+            automation.compactor().copiedFrom(before, original -> {
+                retirement.retireOriginal(original);
+                automation.compactor().absent(original);
+            });
+        }
         mending.succeed(before);
         conflicts.check();
     }

@@ -262,6 +262,74 @@ final class AutomaticCompactionTest {
         }
     }
 
+    private Replica copyOf(InMemoryStorage disk) {
+        InMemoryStorage files = SimulatedSite.copy(disk);
+        return cluster.open(cluster.builder("copy").storage(new Storage() {
+            @Override
+            public boolean isCopy() {
+                return true;
+            }
+
+            @Override
+            public Optional<byte[]> loadSnapshot() {
+                return files.loadSnapshot();
+            }
+
+            @Override
+            public List<byte[]> loadRecords() {
+                return files.loadRecords();
+            }
+
+            @Override
+            public void append(byte[] record) {
+                files.append(record);
+            }
+
+            @Override
+            public void replaceBy(byte[] snapshot) {
+                files.replaceBy(snapshot);
+            }
+
+            @Override
+            public void close() {
+                files.close();
+            }
+        }));
+    }
+
+    @Test
+    void restoredDirectory_retiresItsOldIdentity_whichCanStillReturn() {
+        InMemoryStorage disk = new InMemoryStorage();
+        Replica stored = cluster.open(cluster.builder("stored").storage(disk));
+        ReplicaId old = stored.id();
+        stored.boundedCounter("stock").increment(5);
+        cluster.settle(eu, stored);
+        Replica restored = copyOf(disk);
+        cluster.run(Duration.ofMinutes(10), 9, eu, restored);
+        assertEquals(0, eu.version().get(old));
+        churn(eu, "map");
+        cluster.days(8, eu, restored);
+        assertEquals(Map.of(), eu.compaction().waitsFor());
+        assertCompacted("map", eu, restored);
+
+        cluster.settle(eu, stored);
+        stored.boundedCounter("stock").decrement(2);
+        cluster.settle(eu, stored);
+        assertEquals(old, stored.id());
+        assertEquals(3, eu.boundedCounter("stock").value());
+    }
+
+    @Test
+    void clonedDirectory_leavesItsRunningOriginalAlone() {
+        InMemoryStorage disk = new InMemoryStorage();
+        Replica stored = cluster.open(cluster.builder("stored").storage(disk));
+        stored.counter("visits").increment();
+        cluster.settle(eu, stored);
+        Replica clone = copyOf(disk);
+        cluster.run(Duration.ofMinutes(1), 180, eu, stored, clone);
+        assertEquals(1, clone.version().get(stored.id()));
+    }
+
     @Test
     void olderPeer_stopsAllCompaction_whileItAsks() {
         churn(eu, "map");

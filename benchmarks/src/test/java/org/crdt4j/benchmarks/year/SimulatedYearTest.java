@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.year;
 
-import org.crdt4j.op.OpText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.op.OpText;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Storage;
@@ -200,7 +200,8 @@ final class SimulatedYearTest {
         assertEquals(churn.liveSessions().size() + 2, eu.counterMap("views").size());
         assertEquals(360, eu.counter("requests").value());
         assertFalse(eu.names().contains("cart/0"));
-        assertEquals(7, eu.names().stream().filter(name -> name.startsWith("draft/")).count());
+        assertEquals(
+                7, eu.names().stream().filter(name -> name.startsWith("draft/")).count());
         assertEquals(Map.of(), eu.compaction().waitsFor());
     }
 

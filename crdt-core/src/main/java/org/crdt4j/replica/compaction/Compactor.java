@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
@@ -25,6 +26,7 @@ import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
 
 /** Exchanges reports of who has what, and compacts what all have. Guarded by the replica's lock. */
 public final class Compactor {
@@ -50,6 +52,7 @@ public final class Compactor {
     private final long startedAt;
 
     private long passedAt;
+    private @Nullable Original original;
 
     /**
      * Creates the compactor of a replica.
@@ -148,6 +151,11 @@ public final class Compactor {
         census.end(peer, Member.Presence.ABSENT, now());
     }
 
+    /** Records that the storage is a copy of that of another identity, and how to retire that if it stays silent. */
+    public void copiedFrom(ReplicaId before, Consumer<ReplicaId> retirement) {
+        original = new Original(before, retirement);
+    }
+
     /** Returns the replicas that hold up compaction, and for how long they have been silent. */
     public Map<ReplicaId, Duration> awaited() {
         return census.awaited(now(), REPORTS_UNTIL_AWAITED * schedule.idle());
@@ -169,6 +177,9 @@ public final class Compactor {
             }
             passedAt = now;
             census.count(now);
+            if (original != null && original.decide(state, census.members(), now)) {
+                original = null;
+            }
             if ((census.isAlone() && now - startedAt < ALONE_MILLIS) || !begin()) {
                 return false;
             }

@@ -203,6 +203,13 @@ public final class RetirementCoordinator implements Upkeep {
         });
     }
 
+    /** Provisionally retires the identity of the storage that this one is a copy of. */
+    public void retireOriginal(ReplicaId original) {
+        if (isInVersion(original)) {
+            write(original, true);
+        }
+    }
+
     private boolean isInVersion(ReplicaId origin) {
         return state.received().shortVersion().get(origin) > 0;
     }
