@@ -31,7 +31,7 @@ import org.openjdk.jol.info.GraphLayout;
 
 /**
  * A year of three replicas with a storage and default settings, on virtual time. The test does what their nodes would, and nothing that an
- * operator would. It prints the table of docs/operate/production.md.
+ * operator would. It prints the figures that docs/operate/production.md sums up.
  */
 @Tag("slow")
 final class SimulatedYearTest {

@@ -151,10 +151,8 @@ final class MovingInTest {
         write("%FF", first);
         write(".hidden", new byte[1]);
         try (Spaces spaces = Spaces.builder("test").store(new MemoryStore()).open()) {
-            // snippet: yjs-import
             YImport.Report report = YImport.into(spaces).fromFolder(folder); // or fromTable(connection, "documents")
             Map<String, String> reasonsByName = report.refused();
-            // end
             assertEquals(Set.of("gap", "late", "damaged", "second version", "%FF"), reasonsByName.keySet());
             assertEquals(2, report.imported());
             assertEquals(Map.of("doc/parts", "abc", "doc/team/c++ notes", "abc"), texts(spaces));

@@ -26,9 +26,7 @@ final class DatabasesTest {
     void tables_areCreatedOnRequest(@TempDir Path directory) {
         SQLiteDataSource dataSource = new SQLiteDataSource();
         dataSource.setUrl("jdbc:sqlite:" + directory.resolve("shop.db"));
-        // snippet: databases-schema
         Store store = JdbcStore.of(dataSource).createSchema();
-        // end
         try (Spaces spaces = Spaces.builder("shop").store(store).open()) {
             Space ann = spaces.space("user/ann");
             ann.confirm(() -> ann.counter("visits").increment()).join();
@@ -38,9 +36,7 @@ final class DatabasesTest {
 
     @Test
     void migration_hasSixTables(@TempDir Path migrations) throws IOException {
-        // snippet: databases-migration
         Files.writeString(migrations.resolve("V7__spaces.sql"), Database.POSTGRESQL.schema());
-        // end
         List<String> lines = Files.readAllLines(migrations.resolve("V7__spaces.sql"));
         assertEquals(
                 6,

@@ -99,12 +99,10 @@ final class GossipTest {
     }
 
     private static void showCatchUp(Replica fresh, String versionOfAPeer) throws Exception {
-        // snippet: catch-up
         VersionVector wanted = VersionVector.parse(versionOfAPeer); // peer.version().toText()
         while (!fresh.await(wanted, Duration.ofMillis(100))) {
             fresh.catchUp().ifPresent(System.out::println); // 412000 objects received of about 1000000
         }
-        // end
     }
 
     @Test
@@ -113,7 +111,6 @@ final class GossipTest {
     }
 
     private static void showMembers() throws Exception {
-        // snippet: gossip-members
         CompletableFuture<String> gone = new CompletableFuture<>();
         NodeListener watcher = new NodeListener() {
             @Override
@@ -135,7 +132,6 @@ final class GossipTest {
 
             System.out.println(gone.get(30, TimeUnit.SECONDS)); // madrid has LEFT
         }
-        // end
     }
 
     @Test
@@ -144,7 +140,6 @@ final class GossipTest {
     }
 
     private static void showSettings() throws Exception {
-        // snippet: gossip-settings
         CompletableFuture<RejectReason> refusal = new CompletableFuture<>();
         try (Replica dublin = Replica.builder("dublin").open();
                 Replica madrid = Replica.builder("madrid").open();
@@ -166,6 +161,5 @@ final class GossipTest {
                         .start()) {
             System.out.println(refusal.get(30, TimeUnit.SECONDS) + " " + bank.peers()); // WRONG_CLUSTER []
         }
-        // end
     }
 }

@@ -62,18 +62,14 @@ final class KafkaTest {
                 .thenRun(() -> System.out.println("survives the end of this process"))
                 .get(30, TimeUnit.SECONDS);
         // end
-        // snippet: kafka-version
         String token = objects.readToken("17/items").toText(); // in a header of a response
         boolean seen = objects.await(ShardToken.parse(token), Duration.ofSeconds(1)); // at any other instance
-        // end
         assertTrue(seen);
         assertEquals(Set.of("tea", "milk"), objects.<String>set("17/items").elements());
         BlockingQueue<String> log = new LinkedBlockingQueue<>();
-        // snippet: kafka-names
         int shard = objects.shardOf("17/items");
         List<String> names = objects.names(shard, "17/", "", 100); // for the next page, pass the last name
         objects.onChange(shard, "17/", change -> log.add(change.name()));
-        // end
         assertEquals(List.of("17/items", "17/total"), names);
         objects.counter("17/total").increment();
         assertEquals("17/total", log.poll(1, TimeUnit.MINUTES));

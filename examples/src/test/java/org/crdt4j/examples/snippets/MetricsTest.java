@@ -26,12 +26,10 @@ final class MetricsTest {
     }
 
     private static void show(Replica replica, GossipNode node, MeterRegistry registry) {
-        // snippet: metrics
         MicrometerMetrics metrics = MicrometerMetrics.bind(node, registry); // close it to remove the meters
         replica.counter("visits").increment();
         FunctionCounter events = registry.get("crdt4j.replica.events").functionCounter();
         System.out.println(events.count()); // 1.0
-        // end
         metrics.close();
     }
 }

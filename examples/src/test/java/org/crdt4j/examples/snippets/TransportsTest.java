@@ -73,9 +73,7 @@ class TransportsTest {
                         .time(() -> Instant.now().plusSeconds(600))
                         .open();
                 Replica server = Replica.builder("server").open()) {
-            // snippet: refused
             client.onRefusedByPeer(refusal -> System.out.println("not saved: " + refusal.object()));
-            // end
             client.register("title").assign("hello");
             assertEquals(
                     List.of("not saved: title"),
@@ -104,7 +102,6 @@ class TransportsTest {
         try (Replica office = Replica.builder("office").open();
                 Replica ship = Replica.builder("ship").open()) {
             office.set("charts").add("north");
-            // snippet: files
             VersionVector seen = ship.version(); // as text: seen.toText(), VersionVector.parse(text)
             int number = 0;
             for (byte[] message : office.deltasSince(seen)) {
@@ -113,7 +110,6 @@ class TransportsTest {
             for (int part = 0; part < number; part++) {
                 ship.receive(Files.readAllBytes(directory.resolve("part-" + part)));
             }
-            // end
             assertEquals(office.set("charts").snapshot(), ship.set("charts").snapshot());
         }
     }

@@ -39,7 +39,6 @@ final class YjsDocumentsTest {
     @Test
     void lexical() {
         YDocument document = new YDocument();
-        // snippet: yjs-lexical
         YText root = document.text("root");
         YText heading = root.insertText(0);
         heading.setAttribute("__type", "heading");
@@ -47,7 +46,6 @@ final class YjsDocumentsTest {
         YMap properties = heading.insertMap(0); // of the characters that follow
         properties.put("__type", "text");
         heading.insert(1, "Minutes");
-        // end
         assertEquals("h1", ((YText) root.runs().get(0).content()).attribute("__tag"));
         assertEquals("Minutes", heading.runs().get(1).content());
     }
@@ -59,7 +57,6 @@ final class YjsDocumentsTest {
                 .type(ReplicatedYDocument.type())
                 .keepHistory()
                 .open()) {
-            // snippet: yjs-versions
             Space space = spaces.space("doc/minutes");
             ReplicatedYDocument page = ReplicatedYDocument.of(space, "document");
             page.update(document -> document.text("notes").insert(0, "Open a shop"));
@@ -69,7 +66,6 @@ final class YjsDocumentsTest {
             PastSpace approved = space.history().at("approved");
             Object then = ReplicatedYDocument.of(approved, "document").read(YDocument::value);
             space.history().restore(approved);
-            // end
             assertEquals(Map.of("notes", "Open a shop"), then);
             assertEquals(then, page.read(YDocument::value));
         }

@@ -56,13 +56,11 @@ final class YjsTest {
         YDocument ofAnotherServer = new YDocument();
         ofAnotherServer.text("notes").insert(0, "Hello Dublin");
         byte[] stored = ofAnotherServer.encode();
-        // snippet: yjs-alone
         YDocument document = new YDocument();
         document.apply(stored); // what Y.encodeStateAsUpdate gave in Node.js or a browser
         document.text("notes").insert(5, ",");
         System.out.println(document.text("notes")); // Hello, Dublin
         byte[] file = document.encode(); // for Y.applyUpdate
-        // end
         ofAnotherServer.apply(file);
         assertEquals("Hello, Dublin", ofAnotherServer.text("notes").value());
     }
@@ -74,7 +72,6 @@ final class YjsTest {
 
     private static void showUndo() {
         try (Replica replica = Replica.builder("dublin").open()) {
-            // snippet: yjs-undo
             ReplicatedYDocument page =
                     ReplicatedYDocument.of(replica, "minutes").rememberingEdits(100);
             page.update(document -> document.text("notes").insert(0, "Hello"));
@@ -82,7 +79,6 @@ final class YjsTest {
             page.update(YDocument::undo); // what others have typed meanwhile stays
             String notes = page.read(document -> document.text("notes").value());
             System.out.println(notes); // Hello
-            // end
         }
     }
 }

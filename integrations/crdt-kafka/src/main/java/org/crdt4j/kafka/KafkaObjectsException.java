@@ -10,7 +10,7 @@ public final class KafkaObjectsException extends RuntimeException {
 
     /** What is wrong. */
     public enum Reason {
-        /** No broker answers in time. */
+        /** No broker answers in time, or a property of the client is invalid. */
         UNREACHABLE,
 
         /** A topic lacks partitions or has settings with which data would be lost, or this process lacks a right. */

@@ -20,11 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.yaml.snakeyaml.Yaml;
 
-/** docs/integrations/spring-boot.md and docs/integrations/kubernetes.md name the properties as they are. */
+/** docs/integrations/spring-boot.md and docs/integrations/orders.yaml name the properties as they are. */
 final class PagesTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(crdt4j\\.[\\w.-]+)` \\| (?:`([^`]*)`)?");
-    private static final Pattern YAML = Pattern.compile("(?s)```yaml\\n(.*?)```");
 
     private static String page(String name) throws IOException {
         return Files.readString(Path.of("..", "..", "docs", "integrations", name));
@@ -63,10 +62,7 @@ final class PagesTest {
     @Test
     void variablesOfThePods_areProperties() throws IOException {
         List<String> names = new ArrayList<>();
-        YAML.matcher(page("kubernetes.md"))
-                .results()
-                .forEach(
-                        block -> new Yaml().loadAll(block.group(1)).forEach(object -> collectVariables(object, names)));
+        new Yaml().loadAll(page("orders.yaml")).forEach(object -> collectVariables(object, names));
         List<String> known = properties("crdt4j.", CrdtProperties.class).keySet().stream()
                 .map(name -> name.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT))
                 .toList();

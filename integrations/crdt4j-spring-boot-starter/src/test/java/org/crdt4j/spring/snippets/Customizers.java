@@ -14,7 +14,6 @@ class Customizers {
 
     record Customer(String name, String city) {}
 
-    // snippet: spring-customizers
     @Bean
     CodecCustomizer customers() {
         ClassHistory history = ClassHistory.start("name").added("city", "");
@@ -30,5 +29,4 @@ class Customizers {
     GossipNodeCustomizer timers() {
         return node -> node.timers(NodeTimers.standard().withSilence(Duration.ofSeconds(1), Duration.ofSeconds(4)));
     }
-    // end
 }

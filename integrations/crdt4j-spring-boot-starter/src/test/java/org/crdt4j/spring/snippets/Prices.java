@@ -13,7 +13,6 @@ public class Prices {
         this.database = database;
     }
 
-    // snippet: spring-cache
     @Cacheable("prices")
     public int price(String item) {
         return database.get(item);
@@ -23,5 +22,4 @@ public class Prices {
     public void change(String item, int price) {
         database.put(item, price);
     }
-    // end
 }
