@@ -175,6 +175,22 @@ final class TimeToLiveTest {
     }
 
     @Test
+    void objectThatExpiresEverywhere_startsAnew_andNobodyWritesItAgain() {
+        fill(eu, "tea");
+        Talk.among(eu, us);
+        nanos += MONTH.toNanos();
+        eu.expire();
+        us.expire();
+        fill(us, "milk");
+        Map<String, Object> wanted = values(us);
+        long events = eu.stats().localEvents() + us.stats().localEvents();
+        pass(Duration.ZERO, eu, us);
+        pass(Duration.ofSeconds(10), eu, us);
+        assertEquals(wanted, values(eu));
+        assertEquals(events, eu.stats().localEvents() + us.stats().localEvents());
+    }
+
+    @Test
     void deletionByTheApplication_isNotUndone() {
         eu.set("cart/ann").add("tea");
         eu.set("cart/bob").addAll(List.of("tea", "rum"));

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
@@ -210,6 +211,30 @@ final class UpkeepTest {
 
         Running third = processes.start(builder -> timed(builder).timeToLive("cart", hour));
         assertEquals(List.of("wishes"), third.space("ann").names("", "", 9));
+    }
+
+    @Test
+    void changeThatIsStoredAfterTheExpiry_keepsTheObject() {
+        UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).timeToLive("cart", Duration.ofHours(1));
+        Running first = processes.start(settings);
+        first.space("ann").counterMap("cart").increment("milk", 2);
+        first.spaces().close();
+        pass(Duration.ofMinutes(50));
+        Running writer = processes.start(settings);
+        assertEquals(2, writer.space("ann").counterMap("cart").get("milk"));
+        writer.line().cut();
+        writer.space("ann").counterMap("cart").increment("milk");
+        pass(Duration.ofMinutes(20));
+        Running other = processes.start(settings);
+        Space ann = other.space("ann");
+        assertEquals(List.of(), ann.names("", "", 9));
+        stored(ann, () -> ann.register("seen").assign("yes"));
+
+        writer.line().mend();
+
+        until(() -> ann.counterMap("cart").get("milk") == 3);
+        assertEquals(
+                3, processes.start(settings).space("ann").counterMap("cart").get("milk"));
     }
 
     @Test

@@ -111,7 +111,7 @@ final class Rescue {
         Due first = null; // several replicas may have deleted the object
         for (Before before : stores) {
             for (Note deletion : deletions) {
-                boolean isMissed = !before.reflects(deletion.event()) && isConcurrent(before, deletion);
+                boolean isMissed = !hasExpired(before, deletion, deletions) && isConcurrent(before, deletion);
                 boolean hasArrived = state.version().covers(deletion.event());
                 if (isMissed && !hasArrived && clock.equals(before.clock)) {
                     return false; // a scan removes content before its end brings the event
@@ -125,6 +125,12 @@ final class Rescue {
             due.putIfAbsent(entry, first);
         }
         return true;
+    }
+
+    /* by this deletion, or by another one of the same content, such as this replica's own */
+    private static boolean hasExpired(Before before, Note deletion, List<Note> all) {
+        return all.stream()
+                .anyMatch(other -> other.expired().covers(deletion.expired()) && before.reflects(other.event()));
     }
 
     /* A replica that lacked changes of the expired object could bring back what these have removed. */
