@@ -27,6 +27,7 @@ final class CommandHelp {
 
     private static final String DOCUMENTS = """
           --jdbc URL        the database of the server: jdbc:sqlite:FILE (default: editors.db) or jdbc:postgresql://HOST/DATABASE?user=...
+          --keep-deleted    keep deleted content for good, like gc: false, for the snapshots of browsers
         """;
 
     private static final Map<String, String> TEXTS = Map.ofEntries(

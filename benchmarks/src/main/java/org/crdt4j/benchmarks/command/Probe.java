@@ -52,9 +52,9 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     /** Clusters of several libraries. */
     static final Probe CLUSTERS = new Probe("clusters", ClusterProbe.class.getName(), List.of(), 240);
 
-    /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds of warm-up and six that count. */
+    /** Servers for editors: 2,000 and 20,000 pages, and 1,000 clients for ten seconds, in which Hocuspocus stores each document once. */
     static final Probe EDITORS = new Probe(
-            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "5", "3"), 100);
+            "servers for editors", EditorsProbe.class.getName(), List.of("2000", "20000", "1000", "8", "5"), 100);
 
     Probe(String title, String main, List<String> arguments, double seconds) {
         this(title, main, arguments, seconds, HEAP_MIB);

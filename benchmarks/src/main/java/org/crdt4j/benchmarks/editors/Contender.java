@@ -26,13 +26,18 @@ enum Contender {
                 Files.copy(content, directory.resolve(file));
             }
         }
-        run(directory, List.of("npm", "ci", "--loglevel=error", "--prefer-offline", "--ignore-scripts", "--no-audit"));
+        await(start(
+                directory,
+                List.of("npm", "ci", "--loglevel=error", "--prefer-offline", "--ignore-scripts", "--no-audit")));
     }
 
-    /** Takes the pages into its storage. Hocuspocus reads them where they are. */
-    void store(Path directory) throws IOException, InterruptedException {
-        if (this != HOCUSPOCUS) {
-            run(directory, command("store"));
+    /** Takes the pages into the storage of each server. Hocuspocus reads them where they are. */
+    static void store(Path directory) throws IOException, InterruptedException {
+        Process ours = start(directory, OURS.command("store"));
+        try {
+            await(start(directory, Y_WEBSOCKET.command("store")));
+        } finally {
+            await(ours);
         }
     }
 
@@ -63,10 +68,15 @@ enum Contender {
         return command;
     }
 
-    private static void run(Path directory, List<String> command) throws IOException, InterruptedException {
-        ProcessBuilder builder = builder(directory, command).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        if (builder.start().waitFor() != 0) {
-            throw new IOException(command.get(0) + " has failed");
+    private static Process start(Path directory, List<String> command) throws IOException {
+        return builder(directory, command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    private static void await(Process process) throws IOException, InterruptedException {
+        if (process.waitFor() != 0) {
+            throw new IOException("a preparation has failed with code " + process.exitValue());
         }
     }
 

@@ -25,8 +25,8 @@ public final class EditorsProbe {
     private static final int PARAGRAPHS = 50;
     private static final int PHRASES = 16;
 
-    /** The stored pages at first and later, the clients (a multiple of five), and their rounds before and during the measurement. */
-    record Sizes(int fewPages, int manyPages, int clients, int warmUps, int rounds) {}
+    /** The stored pages at first and later, the clients (a multiple of five), their warm-up, and their measured rounds. */
+    record Sizes(int fewPages, int manyPages, int clients, int warmUpSeconds, int rounds) {}
 
     private final Path directory;
     private final Sizes sizes;
@@ -38,7 +38,7 @@ public final class EditorsProbe {
         this.sizes = sizes;
     }
 
-    /** Runs the program. Arguments: the file to write, the two numbers of pages, the clients, and the rounds to warm up and to measure. */
+    /** Runs the program. Arguments: the file to write, the two numbers of pages, the clients, the seconds to warm up, and the rounds to measure. */
     public static void main(String[] arguments) throws Exception {
         int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
         Path directory = Files.createTempDirectory("crdt-editors");
@@ -73,9 +73,7 @@ public final class EditorsProbe {
         for (; pages < count; pages++) {
             Files.write(folder.resolve("page-" + pages), pages < OPEN ? full : brief);
         }
-        for (Contender contender : Contender.values()) {
-            contender.store(directory);
-        }
+        Contender.store(directory);
     }
 
     /* Each phrase is put before the last, so that it stays a piece of its own. */

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -29,22 +29,21 @@ final class Typing {
     private final ServerProcess server;
     private final EditorsProbe.Sizes sizes;
     private final List<Client> clients = new ArrayList<>();
-    private final CountDownLatch missing;
-    private volatile long measuredFrom;
+    private final Semaphore arrivals = new Semaphore(0);
 
     Typing(ServerProcess server, EditorsProbe.Sizes sizes) {
         this.server = server;
         this.sizes = sizes;
-        missing = new CountDownLatch((sizes.warmUps() + sizes.rounds()) * sizes.clients() * (IN_A_DOCUMENT - 1));
     }
 
     /** Returns the processor time of the server for each second of typing. */
     long run() throws InterruptedException {
         connect();
-        long before = type();
-        if (!missing.await(2, TimeUnit.MINUTES)) {
-            throw new IllegalStateException(missing.getCount() + " edits have not arrived");
-        }
+        warmUp();
+        delays.reset();
+        long before = server.processorNanos();
+        type();
+        awaitRounds(sizes.rounds());
         long used = server.processorNanos() - before;
         for (int id = 0; id < clients.size(); id++) {
             if (!clients.get(id)
@@ -68,26 +67,34 @@ final class Typing {
     }
 
     private void arrived(long dueNanos) {
-        if (dueNanos - measuredFrom >= 0) {
-            delays.recordValue(System.nanoTime() - dueNanos);
-        }
-        missing.countDown();
+        delays.recordValue(System.nanoTime() - dueNanos);
+        arrivals.release();
     }
 
-    /* Each client has a random phase, so edits also come in bursts. Returns the processor time at the end of the warm-up. */
-    private long type() {
+    private void awaitRounds(int rounds) throws InterruptedException {
+        if (!arrivals.tryAcquire(rounds * clients.size() * (IN_A_DOCUMENT - 1), 2, TimeUnit.MINUTES)) {
+            throw new IllegalStateException("edits have not arrived");
+        }
+    }
+
+    /* As fast as the server can. At the pace of typists, a JVM would still be compiling during the measurement. */
+    private void warmUp() throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(sizes.warmUpSeconds());
+        do {
+            clients.forEach(client -> client.type(System.nanoTime()));
+            awaitRounds(1);
+        } while (end - System.nanoTime() > 0);
+    }
+
+    /* Each client has a random phase, so edits also come in bursts. */
+    private void type() {
         Random random = new Random(1);
         long[] phases =
                 random.longs(clients.size(), 0, ROUND.toNanos()).sorted().toArray();
         List<Client> inTurn = new ArrayList<>(clients);
         Collections.shuffle(inTurn, random);
-        long before = server.processorNanos();
         long start = System.nanoTime();
-        measuredFrom = start + sizes.warmUps() * ROUND.toNanos();
-        for (int round = 0; round < sizes.warmUps() + sizes.rounds(); round++) {
-            if (round == sizes.warmUps()) {
-                before = server.processorNanos();
-            }
+        for (int round = 0; round < sizes.rounds(); round++) {
             for (int turn = 0; turn < phases.length; turn++) {
                 long due = start + round * ROUND.toNanos() + phases[turn];
                 while (due - System.nanoTime() > 0) {
@@ -96,6 +103,5 @@ final class Typing {
                 inTurn.get(turn).type(due);
             }
         }
-        return before;
     }
 }

@@ -15,6 +15,8 @@ import org.crdt4j.spaces.store.StoreException;
 /** What both commands share: the word {@code editors}, and the database of the documents. */
 final class Documents {
 
+    static final String KEEP_DELETED = "--keep-deleted";
+
     private static final String JDBC = "--jdbc";
 
     /** Work on the open spaces, which returns an exit code. */
@@ -31,7 +33,7 @@ final class Documents {
         List<String> rest = arguments.subList(1, arguments.size());
         Set<String> known = new HashSet<>(List.of(others));
         known.add(JDBC);
-        return Options.parse(rest, known);
+        return Options.parse(rest, known, Set.of(KEEP_DELETED));
     }
 
     static int with(Options options, String process, Work work) throws IOException, UsageException {

@@ -20,7 +20,7 @@ import org.crdt4j.spaces.Spaces;
 public final class ImportCommand {
 
     /** The options. */
-    public static final String USAGE = "editors --from URL|DIR [--table NAME] [--jdbc URL]";
+    public static final String USAGE = "editors --from URL|DIR [--table NAME] [--jdbc URL] [--keep-deleted]";
 
     private static final String PROCESS = "import";
 
@@ -35,7 +35,9 @@ public final class ImportCommand {
                 String table = options.find("--table").orElse("documents");
                 try (SqlDatabase source = SqlDatabase.at(from)) {
                     return Documents.with(
-                            options, PROCESS, (spaces, into) -> print(table(source, table, spaces), into, out, err));
+                            options,
+                            PROCESS,
+                            (spaces, into) -> print(table(source, table, importer(spaces, options)), into, out, err));
                 }
             }
             Path folder = Path.of(from);
@@ -46,13 +48,18 @@ public final class ImportCommand {
             return Documents.with(
                     options,
                     PROCESS,
-                    (spaces, into) -> print(YImport.into(spaces).fromFolder(folder), into, out, err));
+                    (spaces, into) -> print(importer(spaces, options).fromFolder(folder), into, out, err));
         });
     }
 
-    private static YImport.Report table(SqlDatabase source, String table, Spaces spaces) throws IOException {
+    private static YImport importer(Spaces spaces, Options options) {
+        YImport importer = YImport.into(spaces);
+        return options.has(Documents.KEEP_DELETED) ? importer.keepingDeleted() : importer;
+    }
+
+    private static YImport.Report table(SqlDatabase source, String table, YImport importer) throws IOException {
         try (Connection connection = source.read()) {
-            return YImport.into(spaces).fromTable(connection, table);
+            return importer.fromTable(connection, table);
         } catch (SQLException failure) {
             throw source.unusable(failure);
         }

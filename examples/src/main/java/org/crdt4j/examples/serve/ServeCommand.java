@@ -22,7 +22,7 @@ public final class ServeCommand {
 
     /** The options. */
     public static final String USAGE =
-            "editors [--jdbc URL] [--port PORT] [--host HOST] [--origins LIST] [--access URL]";
+            "editors [--jdbc URL] [--port PORT] [--host HOST] [--origins LIST] [--access URL] [--keep-deleted]";
 
     private static final int PORT = 1234;
 
@@ -44,6 +44,9 @@ public final class ServeCommand {
                     YServer.Builder builder =
                             YServer.builder(spaces).host(host).port(port).origins(origins);
                     hook.ifPresent(builder::access);
+                    if (options.has(Documents.KEEP_DELETED)) {
+                        builder.keepDeleted();
+                    }
                     try (YServer server = start(builder)) {
                         String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + server.port();
                         out.println("Editors connect to ws://" + address);

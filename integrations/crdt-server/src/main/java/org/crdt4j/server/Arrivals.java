@@ -24,6 +24,7 @@ final class Arrivals implements AutoCloseable {
 
     private final Spaces spaces;
     private final String prefix;
+    private final boolean isKeeping;
     private final YEditors editors;
     private final List<CompletableFuture<Void>> unconfirmed = new ArrayList<>();
     private final Map<String, String> refused = new HashMap<>();
@@ -41,9 +42,10 @@ final class Arrivals implements AutoCloseable {
         }
     }
 
-    Arrivals(Spaces spaces, String prefix) {
+    Arrivals(Spaces spaces, String prefix, boolean isKeeping) {
         this.spaces = spaces;
         this.prefix = prefix;
+        this.isKeeping = isKeeping;
         this.editors = YEditors.builder(spaces)
                 .prefix(prefix)
                 .access(request -> YGrant.none())
@@ -52,8 +54,8 @@ final class Arrivals implements AutoCloseable {
 
     void add(String name, List<Update> updates) {
         try {
-            ReplicatedYDocument document = editors.document(name);
-            byte[] whole = merged(updates);
+            ReplicatedYDocument document = isKeeping ? editors.document(name).keepingDeleted() : editors.document(name);
+            byte[] whole = merged(document.read(YDocument::encode), updates);
             unconfirmed.add(spaces.space(prefix + name).confirm(() -> count(document.apply(whole))));
         } catch (CorruptDataException | LimitExceededException | IllegalArgumentException bad) {
             refuse(name, String.valueOf(bad.getMessage()));
@@ -71,9 +73,18 @@ final class Arrivals implements AutoCloseable {
         }
     }
 
-    /* A whole document may have parts that wait, as they did at its server. A gap between updates means that one of them is missing. */
-    private static byte[] merged(List<Update> updates) {
+    /*
+     * Tries the updates on a copy, and returns them as one. A whole document may have parts that wait, as they did at its server. A gap
+     * between updates means that one of them is missing.
+     */
+    private byte[] merged(byte[] present, List<Update> updates) {
         YDocument merged = new YDocument();
+        merged.apply(present);
+        byte[] known = merged.stateVector();
+        boolean wasWaiting = merged.isWaiting();
+        if (isKeeping && updates.size() > 1) {
+            merged.keepDeleted();
+        }
         for (Update update : updates) {
             try {
                 if (update.data.length > 2 && update.data[0] == 0 && update.data[1] == 0) {
@@ -87,10 +98,10 @@ final class Arrivals implements AutoCloseable {
             }
         }
         boolean isEmpty = merged.names().isEmpty();
-        if (merged.isWaiting() && (updates.size() > 1 || isEmpty)) {
+        if (merged.isWaiting() && !wasWaiting && (updates.size() > 1 || isEmpty)) {
             throw new IllegalArgumentException("it depends on updates that are missing");
         }
-        return updates.size() == 1 ? updates.get(0).data : merged.encode();
+        return updates.size() == 1 ? updates.get(0).data : merged.updateSince(known);
     }
 
     void refuse(String name, String reason) {

@@ -34,21 +34,28 @@ public final class YImport {
 
     private final Spaces spaces;
     private final String prefix;
+    private final boolean isKeeping;
 
-    private YImport(Spaces spaces, String prefix) {
+    private YImport(Spaces spaces, String prefix, boolean isKeeping) {
         this.spaces = spaces;
         this.prefix = prefix;
+        this.isKeeping = isKeeping;
     }
 
     /** Returns an import into spaces. */
     public static YImport into(Spaces spaces) {
-        return new YImport(Objects.requireNonNull(spaces, "spaces"), "doc/");
+        return new YImport(Objects.requireNonNull(spaces, "spaces"), "doc/", false);
     }
 
     /** Returns an import for a server with another {@linkplain YServer.Builder#prefix prefix}. */
     public YImport withPrefix(String newPrefix) {
         Store.checkName(Objects.requireNonNull(newPrefix, "prefix") + "x");
-        return new YImport(spaces, newPrefix);
+        return new YImport(spaces, newPrefix, isKeeping);
+    }
+
+    /** Returns an import for documents with {@code gc: false}, whose snapshots need their {@linkplain YServer.Builder#keepDeleted deleted content}. */
+    public YImport keepingDeleted() {
+        return new YImport(spaces, prefix, true);
     }
 
     /**
@@ -63,7 +70,7 @@ public final class YImport {
         String query = "SELECT name, data FROM \"" + table.replace("\"", "\"\"") + "\" ORDER BY name";
         boolean wasAutoCommit = source.getAutoCommit();
         source.setAutoCommit(false); // otherwise the driver of PostgreSQL reads all rows at once
-        try (Arrivals arrivals = new Arrivals(spaces, prefix);
+        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping);
                 Statement statement = source.createStatement()) {
             statement.setFetchSize(ROWS_AT_ONCE);
             try (ResultSet rows = statement.executeQuery(query)) {
@@ -98,7 +105,7 @@ public final class YImport {
      * @throws IOException if the folder cannot be listed
      */
     public Report fromFolder(Path folder) throws IOException {
-        try (Arrivals arrivals = new Arrivals(spaces, prefix)) {
+        try (Arrivals arrivals = new Arrivals(spaces, prefix, isKeeping)) {
             for (Path entry : entries(folder)) {
                 String file = entry.getFileName().toString();
                 try {

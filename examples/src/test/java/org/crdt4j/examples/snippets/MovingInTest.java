@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.crdt4j.examples.serve;
+package org.crdt4j.examples.snippets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.examples.console.SqlDatabase;
+import org.crdt4j.examples.serve.ImportCommand;
+import org.crdt4j.examples.serve.ServeCommand;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.server.YImport;
 import org.crdt4j.spaces.Spaces;
@@ -167,6 +169,33 @@ final class MovingInTest {
                     2,
                     YImport.into(spaces).withPrefix("old/").fromFolder(folder).imported());
             assertEquals("abc", texts(spaces).get("old/parts"));
+        }
+    }
+
+    @Test
+    void deletedContent_isKeptOnRequest() throws Exception {
+        byte[] typed = type("withdrawn");
+        source.text("t").delete(0, 9);
+        write("parts/1", typed);
+        write("parts/2", source.updateSince(source.stateVector()));
+        // as with gc: false; the items end before their empty list of deletes, which is replaced
+        byte[] deletes = source.updateSince(source.stateVector());
+        byte[] whole = Arrays.copyOf(typed, typed.length + deletes.length - 2);
+        System.arraycopy(deletes, 1, whole, typed.length - 1, deletes.length - 1);
+        write("whole", whole);
+        try (Spaces spaces = Spaces.builder("test").store(new MemoryStore()).open()) {
+            YImport keeping = YImport.into(spaces).keepingDeleted();
+            assertEquals(2, keeping.fromFolder(folder).imported());
+            assertEquals(2, keeping.fromFolder(folder).unchanged());
+            assertEquals(
+                    2,
+                    YImport.into(spaces).withPrefix("plain/").fromFolder(folder).imported());
+            for (String name : List.of("doc/parts", "doc/whole", "plain/parts", "plain/whole")) {
+                byte[] stored =
+                        ReplicatedYDocument.of(spaces.space(name), "document").read(YDocument::encode);
+                assertEquals(name.startsWith("doc/"), new String(stored, UTF_8).contains("withdrawn"), name);
+                assertEquals("", texts(spaces).get(name));
+            }
         }
     }
 
