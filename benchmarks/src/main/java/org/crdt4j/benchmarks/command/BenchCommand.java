@@ -81,7 +81,7 @@ public final class BenchCommand {
             case PAGE -> page(request);
             case CHECK -> check(request);
             case WORKLOADS, CURVES, WORST, REPLICA, UPDATES, CHANGES, NETWORK, EDITORS -> measure(request);
-            case SPACES -> {
+            case SPACES, CLIENTS -> {
                 Postgres.check(request.jdbc());
                 yield measure(request);
             }

@@ -22,6 +22,7 @@ final class Help {
           --network        nodes on loopback sockets (W11, and clusters beside JGroups), in under six minutes
           --spaces         spaces on a private PostgreSQL, beside plain JDBC, in under 90 seconds; with --only million,
                            a million spaces in 256 MB of heap instead, in a few minutes
+          --clients        clients of spaces over WebSockets, and history, in under a minute; needs PostgreSQL
           --editors        the server for Yjs editors beside Hocuspocus and y-websocket, in under two minutes; needs npm
           --check          ours and the floor at 1,000 elements; fails if a ratio is 1.6 times the stored one, and
                            beyond the noise
@@ -37,7 +38,7 @@ final class Help {
         Options
           --only NAMES     workloads (W3, W3m, W6, W9, tree, text) or sections (workloads, elements, worst, ...), separated by commas
           --jdk DIR        the JDK to measure; default: the one that runs this command
-          --jdbc URL       your PostgreSQL for --spaces or --page, in a schema that is created and dropped
+          --jdbc URL       your PostgreSQL for --clients, --spaces or --page, in a schema that is created and dropped
           --machine TEXT   description of the machine in the results; default: cores, memory, system
           --out DIR        where to write instead; the page of the repository stays as it is
 

@@ -53,6 +53,7 @@ final class Plan {
         }
         plan.addProbes();
         plan.addSpaces();
+        plan.addClients();
         if (plan.wantsOneOf(Measure.EDITORS_HEAP)) {
             plan.probes.add(Probe.EDITORS);
         }
@@ -90,7 +91,7 @@ final class Plan {
             case ELEMENTS -> bySize(measure, "size", sizes());
             case REPLICAS -> bySize(measure, "replicas", powers(3, isSmoke() ? 1 : 5));
             case VALUES -> bySize(measure, "bytes", isSmoke() ? new int[] {1 << 10} : kibibytes());
-            case HEAP, PAIR, CLUSTER, SPACES, EDITORS ->
+            case HEAP, PAIR, CLUSTER, CLIENTS, SPACES, EDITORS ->
                 throw new IllegalStateException(measure.section() + " is measured by a separate program, not by JMH");
             case WORST -> worst(measure);
             case OBJECTS -> steps.addAll(ManyObjects.replicas(measure, request.mode(), efforts));
@@ -298,6 +299,17 @@ final class Plan {
         }
         if (wantsOneOf(Measure.CLUSTER_IDLE)) {
             probes.add(Probe.CLUSTERS);
+        }
+    }
+
+    private void addClients() {
+        List<String> workloads = Stream.of(Measure.values())
+                .filter(measure -> measure.section() == Section.CLIENTS && request.wants(measure))
+                .map(Measure::workload)
+                .distinct()
+                .toList();
+        if (!workloads.isEmpty()) {
+            probes.add(Probe.clients(workloads));
         }
     }
 

@@ -12,6 +12,7 @@ import org.crdt4j.benchmarks.network.PairProbe;
 import org.crdt4j.benchmarks.report.Measure;
 import org.crdt4j.benchmarks.scale.ReplicaProbe;
 import org.crdt4j.benchmarks.scale.StorageProbe;
+import org.crdt4j.benchmarks.spaces.ClientsProbe;
 import org.crdt4j.benchmarks.spaces.ManySpacesProbe;
 import org.crdt4j.benchmarks.spaces.SpacesProbe;
 import org.crdt4j.benchmarks.text.TextSizes;
@@ -47,6 +48,9 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     static final Probe CHANGES =
             new Probe("bytes for peers that are behind", ChangeProbe.class.getName(), List.of(), 10);
 
+    /** All workloads of clients. */
+    static final Probe CLIENTS = clients(List.of("paper", "reconnect", "relay", "crowd"));
+
     /** W11. */
     static final Probe PAIRS = new Probe("two nodes", PairProbe.class.getName(), List.of(), 95);
     /** Clusters of several libraries. */
@@ -69,6 +73,11 @@ record Probe(String title, String main, List<String> arguments, double seconds, 
     Probe briefly(double newSeconds) {
         List<String> all = Stream.concat(arguments.stream(), Stream.of("brief")).toList();
         return new Probe(title, main, all, newSeconds, heapMiB);
+    }
+
+    /** Some workloads of clients. */
+    static Probe clients(List<String> workloads) {
+        return new Probe("clients", ClientsProbe.class.getName(), workloads, 14 * workloads.size());
     }
 
     /** Some workloads of spaces. */

@@ -54,6 +54,8 @@ record Request(
         CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
+        /** Clients of spaces, and history. */
+        CLIENTS,
         /** Spaces on PostgreSQL. */
         SPACES,
         /** Servers for Yjs editors. */
@@ -74,6 +76,7 @@ record Request(
                 case REPLICA -> Section.Kind.REPLICA;
                 case UPDATES -> Section.Kind.UPDATES;
                 case CHANGES -> Section.Kind.CHANGES;
+                case CLIENTS -> Section.Kind.CLIENTS;
                 case NETWORK -> Section.Kind.NETWORK;
                 case EDITORS -> Section.Kind.EDITORS;
                 case SPACES -> Section.Kind.SPACES;
@@ -151,15 +154,15 @@ record Request(
                         "--only: there is no " + name + "; there are " + String.join(", ", selectable()));
             }
         }
-        if (Set.of(Task.CHECK, Task.NETWORK, Task.SPACES, Task.EDITORS).contains(task) && mode != Mode.FULL) {
+        if (Set.of(Task.CHECK, Task.NETWORK, Task.CLIENTS, Task.SPACES, Task.EDITORS).contains(task) && mode != Mode.FULL) {
             throw BenchException.usage(
                     "--" + task.name().toLowerCase(Locale.ROOT) + " cannot be combined with --quick or --smoke");
         }
         if (task == Task.PAGE && mode == Mode.QUICK) {
             throw BenchException.usage("--page cannot be combined with --quick");
         }
-        if (jdbc.isPresent() && task != Task.SPACES && task != Task.PAGE) {
-            throw BenchException.usage("--jdbc needs --spaces or --page");
+        if (jdbc.isPresent() && task != Task.CLIENTS && task != Task.SPACES && task != Task.PAGE) {
+            throw BenchException.usage("--jdbc needs --clients, --spaces or --page");
         }
         return this;
     }

@@ -3,6 +3,7 @@ package org.crdt4j.benchmarks.report;
 
 import static org.crdt4j.benchmarks.report.Section.CACHE;
 import static org.crdt4j.benchmarks.report.Section.CHANGES;
+import static org.crdt4j.benchmarks.report.Section.CLIENTS;
 import static org.crdt4j.benchmarks.report.Section.CLUSTER;
 import static org.crdt4j.benchmarks.report.Section.DELIVERY;
 import static org.crdt4j.benchmarks.report.Section.EDITORS;
@@ -215,6 +216,18 @@ public enum Measure {
     CLUSTER_MEDIAN(CLUSTER, "cluster", "one change to all nodes, median", "cluster-p50", Target.absolute(10e6)),
     CLUSTER_P99(CLUSTER, "cluster", "one change to all nodes, p99", "cluster-p99", Target.absolute(50e6)),
     CLUSTER_BYTES(CLUSTER, "cluster", "bytes a change and receiver", "cluster-bytes", Target.absolute(150)),
+
+    CLIENTS_KEY_UP(CLIENTS, "paper", "a keystroke, sent", "clients-key-up", Target.absolute(100)),
+    CLIENTS_KEY_DOWN(CLIENTS, "paper", "a keystroke, received", "clients-key-down"),
+    CLIENTS_HISTORY(CLIENTS, "paper", "history in steps of 100 edits", "clients-history", Target.absolute(150e3)),
+    CLIENTS_SNAPSHOT(CLIENTS, "paper", "snapshot", "clients-snapshot"),
+    CLIENTS_AT(CLIENTS, "paper", "the version in the middle", "clients-at", Target.absolute(50e6)),
+    CLIENTS_PAGE(CLIENTS, "paper", "the first 50 revisions", "clients-page", Target.absolute(20e6)),
+    CLIENTS_RECONNECT(CLIENTS, "reconnect", "bytes with N spaces, 3 changed", "clients-reconnect", Target.absolute(4_052), Target.NONE),
+    CLIENTS_LOADS(CLIENTS, "reconnect", "loads on both sides with N spaces", "clients-loads", Target.absolute(6)),
+    CLIENTS_LISTENER(CLIENTS, "relay", "client to client, beside its two commits", "clients-listener", Target.timesFloor(2)),
+    CLIENTS_CROWD_MEDIAN(CLIENTS, "crowd", "client to client among N, median", "clients-crowd-median"),
+    CLIENTS_CROWD_P99(CLIENTS, "crowd", "client to client among N, p99", "clients-crowd-p99", Target.absolute(100e6)),
 
     SPACES_WRITES(
             SPACES,

@@ -97,6 +97,7 @@ public record Run(
             }
         }
         return switch (kind) {
+            case CLIENTS -> "over loopback WebSockets; the crowd in the JVM of the server, without stores of its own";
             case NETWORK -> "at fixed rates";
             case SPACES -> "ours and the floor in turns; the round with the median ratio";
             case EDITORS ->

@@ -56,12 +56,17 @@ public final class RunPages {
         lines.addAll(new Table(new Comparison(result.results().figures(Section.CLUSTER))).behind());
         lines.addAll(new Table(new Comparison(result.results().figures(Section.EDITORS))).behind());
         lines.addAll(spaces(result.results()).behind());
+        lines.addAll(clients(result.results()).behind());
         return lines;
     }
 
     /** Returns the table of spaces, each row beside plain JDBC or collections. */
     static Table spaces(Results results) {
         return new Table(new Comparison(results.figures(Section.SPACES)));
+    }
+
+    private static Table clients(Results results) {
+        return new Table(new Comparison(results.figures(Section.CLIENTS)));
     }
 
     /** Formats the main table for a terminal. */
@@ -79,6 +84,7 @@ public final class RunPages {
         section(text, Section.PAIR.title() + " (W11)", plain(NetworkTables.pair(result.results())));
         section(text, Section.CLUSTER.title(), plain(NetworkTables.cluster(result.results())));
         section(text, Section.SPACES.title(), plain(spaces(result.results()).targets()));
+        section(text, Section.CLIENTS.title(), plain(clients(result.results()).targets()));
         for (Section section : tables(result)) {
             section(text, section.title(), plain(figures(result.results(), section)));
         }
@@ -128,6 +134,7 @@ public final class RunPages {
         append(text, Section.PAIR.title() + " (W11)", markdown(NetworkTables.pair(result.results())));
         append(text, Section.CLUSTER.title(), markdown(NetworkTables.cluster(result.results())));
         append(text, Section.SPACES.title(), markdown(spaces(result.results()).targets()));
+        append(text, Section.CLIENTS.title(), markdown(clients(result.results()).targets()));
         for (Section section : tables(result)) {
             append(text, section.title(), markdown(figures(result.results(), section)));
         }

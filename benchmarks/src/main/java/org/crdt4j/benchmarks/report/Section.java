@@ -33,6 +33,8 @@ public enum Section {
     PAIR(Kind.NETWORK, "Two nodes on loopback sockets"),
     /** Larger clusters, compared with another library. */
     CLUSTER(Kind.NETWORK, "Clusters on loopback sockets"),
+    /** Clients of spaces, and history. */
+    CLIENTS(Kind.CLIENTS, "Clients and history"),
     /** Spaces in a database. */
     SPACES(Kind.SPACES, "Spaces on PostgreSQL"),
     /** The cache of the Spring Boot starter. */
@@ -78,6 +80,8 @@ public enum Section {
         CHANGES,
         /** Nodes on real sockets. */
         NETWORK,
+        /** Clients of spaces, and history. */
+        CLIENTS,
         /** Spaces on PostgreSQL. */
         SPACES,
         /** Servers for Yjs editors. */

@@ -2,6 +2,8 @@
 package org.crdt4j.benchmarks.spaces;
 
 import com.google.gson.JsonArray;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -14,12 +16,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.benchmarks.report.Measure;
+import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.postgresql.PGConnection;
 
-/** The median times until another process hears of a change, and until a space is loaded. */
+/** The median times until another process or client hears of a change, and until a space is loaded. */
 final class Delays {
 
     private static final int TIMEOUT_MILLIS = 120_000;
@@ -69,6 +73,40 @@ final class Delays {
             return entries;
         } finally {
             waiter.shutdown();
+        }
+    }
+
+    /** The floor is the two commits on the way, without clients: one to a device's SQLite, and one to the server's database. */
+    JsonArray clientToClient() throws Exception {
+        BlockingQueue<Long> heard = new LinkedBlockingQueue<>();
+        Path folder = Files.createTempDirectory("crdt-bench");
+        try (Server server = new Server(Postgres.spaces(database.here));
+                Spaces ann = Server.client(JdbcStore.file(folder.resolve("ann.db")), server.network());
+                Spaces bob = Server.client(JdbcStore.file(folder.resolve("bob.db")), server.network());
+                Spaces alone = Spaces.builder("alone").store(JdbcStore.file(folder.resolve("alone.db"))).open()) {
+            bob.space("relayed").counter("visits").onChange(change -> heard.add(System.nanoTime()));
+            Turns.Sample ours = () -> {
+                Server.awaitStored(ann.space("relayed"));
+                Server.awaitStored(bob.space("relayed"));
+                long start = System.nanoTime();
+                ann.space("relayed").counter("visits").increment();
+                return Objects.requireNonNull(heard.poll(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) - start;
+            };
+            Turns.Sample floor = () -> {
+                long start = System.nanoTime();
+                for (Space space : List.of(alone.space("committed"), server.spaces.space("committed"))) {
+                    space.confirm(() -> space.counter("visits").increment()).join();
+                }
+                return System.nanoTime() - start;
+            };
+            return turns.compare(Measure.CLIENTS_LISTENER, 0, Turns.median(ours), Turns.median(floor));
+        } finally {
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(folder);
         }
     }
 

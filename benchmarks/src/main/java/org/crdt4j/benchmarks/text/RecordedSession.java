@@ -16,6 +16,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.DeltaEncoder;
 import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.sequence.SequenceStore;
 import org.crdt4j.sequence.Text;
 import org.openjdk.jmh.annotations.Scope;
@@ -26,7 +27,8 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class RecordedSession {
 
-    static final int KEYSTROKES = 259_778;
+    /** The number of edits. */
+    public static final int KEYSTROKES = 259_778;
 
     /** Text that was deleted at a position, and text then inserted there. */
     record Patch(int position, int deleted, String inserted) {}
@@ -64,6 +66,13 @@ public class RecordedSession {
         deltas.forEach(delta -> updates.add(encoder.encode(delta)));
         saved = Codec.standard().encode(Text.type(), text.state());
         check(text.value());
+    }
+
+    /** Makes the edits from one number up to another. */
+    public void type(ReplicatedText text, int from, int to) {
+        for (Patch patch : patches.subList(from, to)) {
+            text.replace(patch.position, patch.position + patch.deleted, patch.inserted);
+        }
     }
 
     void check(String typed) {
