@@ -16,6 +16,7 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,9 @@ final class Engine {
     }
 
     void start() {
+        if (remote == null) { // now, so that every backup has it, also one from before the first endpoint
+            byte[] unused = Secrets.receiptKey(store);
+        }
         threads.start("writer", writer);
         upkeep.start();
         connect();

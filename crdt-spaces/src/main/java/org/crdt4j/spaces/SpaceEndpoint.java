@@ -207,6 +207,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
                     maxSpaces,
                     maxWaitingBytes,
                     Math.max(maxWaitingBytes, engine.settings.memory() / 2),
+                    Runtime.getRuntime().maxMemory() / 8,
                     maxSpaceBytes);
             engine.servesClients = true;
             return new SpaceEndpoint(new Hub(new ServerHost(engine), rules));

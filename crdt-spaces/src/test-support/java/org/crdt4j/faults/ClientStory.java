@@ -64,6 +64,7 @@ public record ClientStory(
     }
 
     private Spaces open(Cable cable, Store file) {
-        return settings.apply(Spaces.builder("device").store(file).server(cable, () -> "user")).open();
+        return settings.apply(Spaces.builder("device").store(file).server(cable, () -> "user"))
+                .open();
     }
 }

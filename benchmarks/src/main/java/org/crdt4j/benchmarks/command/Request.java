@@ -154,7 +154,9 @@ record Request(
                         "--only: there is no " + name + "; there are " + String.join(", ", selectable()));
             }
         }
-        if (Set.of(Task.CHECK, Task.NETWORK, Task.CLIENTS, Task.SPACES, Task.EDITORS).contains(task) && mode != Mode.FULL) {
+        if (Set.of(Task.CHECK, Task.NETWORK, Task.CLIENTS, Task.SPACES, Task.EDITORS)
+                        .contains(task)
+                && mode != Mode.FULL) {
             throw BenchException.usage(
                     "--" + task.name().toLowerCase(Locale.ROOT) + " cannot be combined with --quick or --smoke");
         }

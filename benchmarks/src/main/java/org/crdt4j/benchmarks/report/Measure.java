@@ -223,9 +223,16 @@ public enum Measure {
     CLIENTS_SNAPSHOT(CLIENTS, "paper", "snapshot", "clients-snapshot"),
     CLIENTS_AT(CLIENTS, "paper", "the version in the middle", "clients-at", Target.absolute(50e6)),
     CLIENTS_PAGE(CLIENTS, "paper", "the first 50 revisions", "clients-page", Target.absolute(20e6)),
-    CLIENTS_RECONNECT(CLIENTS, "reconnect", "bytes with N spaces, 3 changed", "clients-reconnect", Target.absolute(4_052), Target.NONE),
+    CLIENTS_RECONNECT(
+            CLIENTS,
+            "reconnect",
+            "bytes with N spaces, 3 changed",
+            "clients-reconnect",
+            Target.absolute(4_052),
+            Target.NONE),
     CLIENTS_LOADS(CLIENTS, "reconnect", "loads on both sides with N spaces", "clients-loads", Target.absolute(6)),
-    CLIENTS_LISTENER(CLIENTS, "relay", "client to client, beside its two commits", "clients-listener", Target.timesFloor(2)),
+    CLIENTS_LISTENER(
+            CLIENTS, "relay", "client to client, beside its two commits", "clients-listener", Target.timesFloor(2)),
     CLIENTS_CROWD_MEDIAN(CLIENTS, "crowd", "client to client among N, median", "clients-crowd-median"),
     CLIENTS_CROWD_P99(CLIENTS, "crowd", "client to client among N, p99", "clients-crowd-p99", Target.absolute(100e6)),
 

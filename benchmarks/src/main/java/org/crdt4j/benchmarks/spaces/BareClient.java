@@ -38,7 +38,9 @@ final class BareClient implements SocketSession {
         byte[] secret = new byte[DeviceKey.BYTES];
         secret[0] = (byte) side;
         DeviceKey key = new DeviceKey(secret);
-        replica = Replica.builder("device").id(key.identity(space, space.hashCode())).open();
+        replica = Replica.builder("device")
+                .id(key.identity(space, space.hashCode()))
+                .open();
         connection = network.connect("ann", this).join();
         synchronized (this) {
             send(new Frame.Hello(Frame.VERSION, key, "ann"));

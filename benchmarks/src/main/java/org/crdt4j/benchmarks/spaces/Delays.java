@@ -83,7 +83,9 @@ final class Delays {
         try (Server server = new Server(Postgres.spaces(database.here));
                 Spaces ann = Server.client(JdbcStore.file(folder.resolve("ann.db")), server.network());
                 Spaces bob = Server.client(JdbcStore.file(folder.resolve("bob.db")), server.network());
-                Spaces alone = Spaces.builder("alone").store(JdbcStore.file(folder.resolve("alone.db"))).open()) {
+                Spaces alone = Spaces.builder("alone")
+                        .store(JdbcStore.file(folder.resolve("alone.db")))
+                        .open()) {
             bob.space("relayed").counter("visits").onChange(change -> heard.add(System.nanoTime()));
             Turns.Sample ours = () -> {
                 Server.awaitStored(ann.space("relayed"));

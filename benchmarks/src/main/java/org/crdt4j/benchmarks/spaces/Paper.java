@@ -56,7 +56,10 @@ final class Paper {
                     up += sending.up.get();
                     down += receiving.down.get();
                 }
-                check(ann.space(SPACE).text(TEXT).toString().equals(bob.space(SPACE).text(TEXT).toString()));
+                check(ann.space(SPACE)
+                        .text(TEXT)
+                        .toString()
+                        .equals(bob.space(SPACE).text(TEXT).toString()));
             }
             JsonArray entries = new JsonArray();
             entries.add(Results.entry(Measure.CLIENTS_KEY_UP, 0, "OURS", up / (PLACES * SINGLE_KEYS)));
@@ -87,18 +90,27 @@ final class Paper {
             SpaceHistory history = space.history();
             long middle = history.latest().revision() / 2;
             entries.add(Results.time(
-                    Measure.CLIENTS_AT, 0, "OURS", median(() -> history.at(middle).text(TEXT).length() > 0)));
+                    Measure.CLIENTS_AT,
+                    0,
+                    "OURS",
+                    median(() -> history.at(middle).text(TEXT).length() > 0)));
             entries.add(Results.time(
-                    Measure.CLIENTS_PAGE, 0, "OURS", median(() -> !history.revisions(PAGE).isEmpty())));
+                    Measure.CLIENTS_PAGE,
+                    0,
+                    "OURS",
+                    median(() -> !history.revisions(PAGE).isEmpty())));
 
             Store.Log log = store.read(SPACE, 0);
-            long bytes = log.entries().stream().mapToLong(entry -> entry.data().length).sum();
+            long bytes = log.entries().stream()
+                    .mapToLong(entry -> entry.data().length)
+                    .sum();
             for (Store.Mark mark : store.marks(SPACE, "history/", "", Integer.MAX_VALUE)) {
                 bytes += mark.value().length;
             }
             Store.Snapshot snapshot = log.snapshot();
             entries.add(Results.entry(Measure.CLIENTS_HISTORY, 0, "OURS", bytes));
-            entries.add(Results.entry(Measure.CLIENTS_SNAPSHOT, 0, "OURS", snapshot == null ? 0 : snapshot.data().length));
+            entries.add(
+                    Results.entry(Measure.CLIENTS_SNAPSHOT, 0, "OURS", snapshot == null ? 0 : snapshot.data().length));
         }
         return entries;
     }

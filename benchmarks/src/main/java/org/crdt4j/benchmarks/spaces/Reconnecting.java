@@ -16,14 +16,18 @@ final class Reconnecting {
     private Reconnecting() {}
 
     static JsonArray measure(int count) {
-        List<String> names = IntStream.range(0, count).mapToObj(index -> "list/" + index).toList();
+        List<String> names =
+                IntStream.range(0, count).mapToObj(index -> "list/" + index).toList();
         List<String> changed = List.of(names.get(1), names.get(count / 2), names.get(count - 1));
         Store database = new MemoryStore();
         Store file = new MemoryStore();
         increment(database, names);
         try (Server server = new Server(database);
                 Spaces client = Server.client(file, server.network())) {
-            names.stream().map(name -> client.space(name).sync().synced()).toList().forEach(synced -> synced.join());
+            names.stream()
+                    .map(name -> client.space(name).sync().synced())
+                    .toList()
+                    .forEach(synced -> synced.join());
         }
         increment(database, changed);
 
@@ -33,9 +37,11 @@ final class Reconnecting {
                 names.forEach(name -> Server.awaitStored(client.space(name)));
                 long loads = client.stats().loads() + server.spaces.stats().loads();
                 JsonArray entries = new JsonArray();
-                entries.add(Results.entry(Measure.CLIENTS_RECONNECT, count, "OURS", network.up.get() + network.down.get()));
+                entries.add(
+                        Results.entry(Measure.CLIENTS_RECONNECT, count, "OURS", network.up.get() + network.down.get()));
                 entries.add(Results.count(Measure.CLIENTS_LOADS, count, "OURS", loads));
-                if (changed.stream().anyMatch(name -> client.space(name).counter("n").value() != 2)) {
+                if (changed.stream()
+                        .anyMatch(name -> client.space(name).counter("n").value() != 2)) {
                     throw new IllegalStateException("the client has missed a change");
                 }
                 return entries;

@@ -25,7 +25,8 @@ final class Server implements AutoCloseable {
 
     Server(SpacesBuilder builder) {
         spaces = builder.open();
-        endpoint = SpaceEndpoint.builder(spaces, (token, handshake) -> Optional.of(token), (user, space) -> Access.WRITE)
+        endpoint = SpaceEndpoint.builder(
+                        spaces, (token, handshake) -> Optional.of(token), (user, space) -> Access.WRITE)
                 .build();
         sockets = SocketServer.builder().endpoint("/", endpoint).start();
     }
@@ -39,7 +40,10 @@ final class Server implements AutoCloseable {
     }
 
     static Spaces client(Store store, ClientNetwork network) {
-        return Spaces.builder("device").store(store).server(network, () -> "ann").open();
+        return Spaces.builder("device")
+                .store(store)
+                .server(network, () -> "ann")
+                .open();
     }
 
     /** Waits for the status, which unlike {@code synced()} sends nothing. */

@@ -24,11 +24,14 @@ class ClientsProbeTest {
         List<Measure> measures = Arrays.stream(Measure.values())
                 .filter(measure -> measure.section() == Section.CLIENTS)
                 .toList();
-        List<String> workloads = measures.stream().map(Measure::workload).distinct().toList();
+        List<String> workloads =
+                measures.stream().map(Measure::workload).distinct().toList();
         var sizes = new ClientsProbe.Sizes(1_000, 10, 6, Duration.ofMillis(20), new Turns(0, 1, Duration.ZERO));
         try (Postgres database = new Postgres(PostgresCluster.shared().newSchema())) {
             List<Figure> figures = new Results(ClientsProbe.measure(database, workloads, sizes)).figures();
-            assertEquals(measures, figures.stream().map(Figure::measure).distinct().sorted().toList());
+            assertEquals(
+                    measures,
+                    figures.stream().map(Figure::measure).distinct().sorted().toList());
             figures.stream()
                     .filter(figure -> figure.measure() == Measure.CLIENTS_LOADS)
                     .forEach(figure -> assertEquals(6, figure.value()));

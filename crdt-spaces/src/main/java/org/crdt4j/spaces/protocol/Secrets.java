@@ -33,6 +33,11 @@ public final class Secrets {
         return secret;
     }
 
+    /** Returns the key with which the servers of a store seal receipts. */
+    public static byte[] receiptKey(Store store) {
+        return of(store, "receipts", 32);
+    }
+
     /** Returns the generation of that space. */
     public static int generation(Store store) {
         return store.heads(List.of(SPACE)).getOrDefault(SPACE, Store.Head.NONE).generation();

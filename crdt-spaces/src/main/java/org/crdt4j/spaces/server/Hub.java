@@ -46,6 +46,9 @@ public final class Hub implements SocketEndpoint {
     /** The size of the answers that wait in all outboxes. */
     final AtomicLong waitingBytes = new AtomicLong();
 
+    /** An estimate of the heap of all watches. */
+    final AtomicLong watchBytes = new AtomicLong();
+
     private final long id = ThreadLocalRandom.current().nextLong();
     private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<Watch>> watchers = new ConcurrentHashMap<>();
@@ -128,6 +131,7 @@ public final class Hub implements SocketEndpoint {
     }
 
     void add(Watch watch) {
+        watchBytes.addAndGet(watch.heapBytes());
         watchers.compute(watch.space, (space, before) -> {
             Set<Watch> all = before == null ? ConcurrentHashMap.newKeySet(1) : before;
             all.add(watch);
@@ -136,6 +140,7 @@ public final class Hub implements SocketEndpoint {
     }
 
     void remove(Watch watch) {
+        watchBytes.addAndGet(-watch.heapBytes());
         watchers.computeIfPresent(watch.space, (space, all) -> all.remove(watch) && all.isEmpty() ? null : all);
     }
 

@@ -14,6 +14,7 @@ import org.crdt4j.spaces.sync.Authenticator;
  * @param pollTicks how often the store is asked for changes of the watched spaces
  * @param recheckTicks how often tokens and access are checked without a cause
  * @param maxTotalWaitingBytes of the large answers of all connections
+ * @param maxTotalWatchBytes of the heap, for the watches of all connections
  */
 public record Rules(
         Authenticator<User> users,
@@ -25,6 +26,7 @@ public record Rules(
         int maxSpaces,
         long maxWaitingBytes,
         long maxTotalWaitingBytes,
+        long maxTotalWatchBytes,
         long maxSpaceBytes) {
 
     /** The ticks of an endpoint in a second. */

@@ -16,12 +16,11 @@ import org.crdt4j.spaces.store.Store;
 final class Seals {
 
     private static final String ALGORITHM = "HmacSHA256";
-    private static final int KEY_BYTES = 32;
 
     private final SecretKeySpec key;
 
     Seals(Store store) {
-        key = new SecretKeySpec(Secrets.of(store, "receipts", KEY_BYTES), ALGORITHM);
+        key = new SecretKeySpec(Secrets.receiptKey(store), ALGORITHM);
     }
 
     Receipt receipt(String space, int generation, VersionVector version) {

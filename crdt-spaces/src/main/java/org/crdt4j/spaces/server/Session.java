@@ -99,6 +99,9 @@ final class Session implements SocketSession {
             allowance.spend(Allowance.REQUEST);
             requests.begin(sync);
         } else if (frame instanceof Frame.Watch watch) {
+            if (connection.queuedBytes() > QUEUED_BYTES) { // a client watches before it asks for anything
+                throw new Violation("the client does not read its answers");
+            }
             allowance.spend((long) Allowance.NAME * watch.spaces().size());
             send(watches.compare(watch));
         } else if (frame instanceof Frame.Here here) {

@@ -48,6 +48,11 @@ final class Watch {
         this.space = space;
     }
 
+    /** Estimates its heap, with its entries in the maps of the session and the hub. */
+    long heapBytes() {
+        return 400 + 2L * space.length();
+    }
+
     /** Takes the tag that the space has in the store. Thread-safe. */
     void hint(long latest) {
         if (hinted.getAndSet(latest) == null && latest == tag) {

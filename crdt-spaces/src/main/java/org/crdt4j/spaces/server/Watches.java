@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** The spaces of one session: it tells the client when to ask about them. Guarded by the session. */
 final class Watches {
 
+    /** What a session may watch although others have used up the shared memory. */
+    private static final int FREE_SPACES = 128;
+
     private final Hub hub;
     private final Session session;
     private final Map<String, Watch> all = new HashMap<>();
@@ -31,12 +34,17 @@ final class Watches {
     @Nullable
     Watch of(String space) {
         Watch watch = all.get(space);
-        if (watch == null && all.size() < hub.rules.maxSpaces()) {
+        if (watch == null && hasRoom()) {
             watch = new Watch(session, space);
             all.put(space, watch);
             hub.add(watch);
         }
         return watch;
+    }
+
+    private boolean hasRoom() {
+        return all.size() < hub.rules.maxSpaces()
+                && (all.size() < FREE_SPACES || hub.watchBytes.get() < hub.rules.maxTotalWatchBytes());
     }
 
     /** Watches spaces, and says where the client's tags are wrong. No space is loaded. */

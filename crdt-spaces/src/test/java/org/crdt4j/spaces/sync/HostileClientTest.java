@@ -305,6 +305,14 @@ final class HostileClientTest {
     }
 
     @Test
+    void aClientThatDoesNotReadCannotPileUpTags() {
+        Raw eve = new Raw().logIn();
+        eve.unread.set(2 << 20);
+        eve.say(new Frame.Watch(List.of("list"), List.of(0L)));
+        assertEquals("the client does not read its answers", eve.farewell);
+    }
+
+    @Test
     void aWaitingAnswerIsNotSentAfterAccessHasEnded() {
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "secret")));
         Raw eve = new Raw().logIn();

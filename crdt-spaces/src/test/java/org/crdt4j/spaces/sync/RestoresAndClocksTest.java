@@ -117,6 +117,39 @@ final class RestoresAndClocksTest {
     }
 
     @Test
+    void aBackupFromBeforeTheFirstEndpointTakesWhatClientsBringBack() {
+        Store early = new MemoryStore();
+        try (Spaces plain = Spaces.builder("plain").store(early).open()) {
+            edit(plain.space("list"), "a");
+        }
+        Store copy = Devices.backup(early);
+        Server first = devices.server(early);
+        edit(devices.device("cy", first).synced("list"), "b");
+        until(() -> first.space("list").counter("n").value() == 2);
+        Device dee = devices.device("dee", first);
+        edit(dee.synced("list"), "c");
+        dee.synced("list");
+
+        Server restored = devices.server(copy);
+        move(dee, restored);
+        dee.synced("list");
+        assertEquals(List.of(Set.of("a", "b", "c"), 3L, "abc"), content(restored.space("list")));
+    }
+
+    @Test
+    void anotherDatabaseRefusesTheChangesOfOthersAndTheDeviceKeepsThem() {
+        edit(bob.space("list"), "a");
+        bob.synced("list");
+        edit(ann.synced("list"), "b");
+        ann.synced("list");
+
+        Server other = devices.server(new MemoryStore());
+        move(ann, other);
+        ann.await("list", SyncStatus.State.REFUSED);
+        assertEquals(List.of(Set.of("a", "b"), 2L, "ab"), content(ann.space("list")));
+    }
+
+    @Test
     void aReaderFollowsARestoredDatabaseAndKeepsACopy() {
         devices.access.put("bob list", Access.READ);
         add(ann.space("list"), "a");

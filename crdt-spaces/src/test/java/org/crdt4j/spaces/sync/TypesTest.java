@@ -22,7 +22,8 @@ final class TypesTest {
 
     record Basket(Set<Item> items) {}
 
-    private static ReplicatedOperations<MovableTree<String, String>, TreeOperation<String, String>, ?> tree(Space space) {
+    private static ReplicatedOperations<MovableTree<String, String>, TreeOperation<String, String>, ?> tree(
+            Space space) {
         return space.operations("tree", MovableTree.<String, String>type());
     }
 
@@ -33,7 +34,11 @@ final class TypesTest {
                         space -> List.of("a", "b").forEach(id -> tree(space).update(tree -> tree.addTop(id, id))),
                         space -> tree(space).update(tree -> tree.move("a", "b")),
                         space -> tree(space).update(tree -> tree.move("b", "a")))
-                .tell(space -> tree(space).read(tree -> Stream.of("a", "b").map(id -> tree.path(id).size()).sorted().toList()));
+                .tell(space -> tree(space)
+                        .read(tree -> Stream.of("a", "b")
+                                .map(id -> tree.path(id).size())
+                                .sorted()
+                                .toList()));
         assertEquals(List.of(1, 2), depths);
     }
 

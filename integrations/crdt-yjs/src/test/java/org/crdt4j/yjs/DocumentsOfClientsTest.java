@@ -22,7 +22,8 @@ final class DocumentsOfClientsTest {
                         edit(document -> document.text("text").insert(0, "hello world")),
                         edit(document -> document.text("text").delete(0, 6)),
                         edit(document -> document.text("text").insert(11, "!")))
-                .tell(space -> ReplicatedYDocument.of(space, "notes").read(document -> document.text("text").value()));
+                .tell(space -> ReplicatedYDocument.of(space, "notes")
+                        .read(document -> document.text("text").value()));
         assertEquals("world!", text);
     }
 }
