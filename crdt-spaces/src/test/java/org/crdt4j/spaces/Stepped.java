@@ -3,6 +3,7 @@ package org.crdt4j.spaces;
 
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.crdt4j.faults.Line;
 
 /** Open spaces without threads: a test runs their tasks, and says when they commit and poll. */
 public record Stepped(Spaces spaces) {
@@ -23,6 +24,13 @@ public record Stepped(Spaces spaces) {
 
     public void poll() {
         spaces.engine.reader.poll();
+    }
+
+    /** Unloads the spaces that are confirmed and have no listener, if they were opened with {@code unloadAfter} a millisecond. */
+    public void unload() {
+        long start = System.nanoTime();
+        Line.until(() -> System.nanoTime() - start > 2_000_000);
+        spaces.engine.cache.trim();
     }
 
     public void snapshot(String space) {

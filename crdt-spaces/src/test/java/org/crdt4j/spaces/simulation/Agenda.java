@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.simulation;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -19,7 +20,7 @@ final class Agenda implements InstantSource {
     private final long seed;
     private final Queue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::number));
-    private final long start = System.currentTimeMillis();
+    private long start = System.currentTimeMillis();
     private long now;
     private long count;
 
@@ -39,6 +40,11 @@ final class Agenda implements InstantSource {
 
     long now() {
         return now;
+    }
+
+    /** Sets all clocks forward, as if nothing had happened for a time. */
+    void skip(Duration time) {
+        start += time.toMillis();
     }
 
     void after(long millis, Runnable task) {

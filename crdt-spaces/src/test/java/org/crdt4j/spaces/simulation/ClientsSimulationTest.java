@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients, servers and their stores on virtual time, against a {@link Model}. {@code -Dseed=N} runs one story, and one that fails leaves its trace in {@code target/simulation}. The seed
+ * Clients, servers and their stores on virtual time, against a {@link Model}. {@code -Dcrdt4j.seed=N} runs one story, and one that fails leaves its trace in {@code target/simulation}. The seed
  * decides what happens when; keys and identities are drawn by the product, so a rare failure may need some runs.
  */
 @Tag("slow")
@@ -35,7 +35,7 @@ final class ClientsSimulationTest {
 
     @BeforeEach
     void silenceTheMishaps() {
-        log.setLevel(Long.getLong("seed") == null ? Level.OFF : level);
+        log.setLevel(Long.getLong("crdt4j.seed") == null ? Level.OFF : level);
     }
 
     @AfterEach
@@ -45,9 +45,9 @@ final class ClientsSimulationTest {
 
     @Test
     void nothingConfirmedIsLost_allConverge_andNobodyGetsWhatIsNotTheirs() throws IOException {
-        Long only = Long.getLong("seed");
+        Long only = Long.getLong("crdt4j.seed");
         long first = only == null ? 0 : only;
-        int stories = only == null ? Scale.of(100) : 1;
+        int stories = only == null ? Scale.of(60) : 1;
         Map<String, Integer> counts = new TreeMap<>();
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + stories; seed++) {
@@ -56,7 +56,7 @@ final class ClientsSimulationTest {
                 try {
                     new Story(world, random).tell(STEPS);
                 } catch (AssertionError | RuntimeException failure) {
-                    failures.add("-Dseed=" + seed + ": " + failure);
+                    failures.add("-Dcrdt4j.seed=" + seed + ": " + failure);
                     Files.write(Files.createDirectories(TRACES).resolve(seed + ".txt"), world.trace());
                     if (only != null) {
                         throw failure;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.simulation;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -18,16 +19,22 @@ final class Edits {
                 new TreeSet<>(all.<String>set("items").elements()),
                 new TreeSet<>(all.<String>set("notes").elements()),
                 all.text("text").toString(),
-                all.counter("count").value()));
+                all.counter("count").value(),
+ all.set("pictures").size()));
     }
 
     /** Makes a random change in one transaction, and describes it in the edit. */
-    static void make(Model.Edit edit, Space space, Model.View seen, SplittableRandom random) {
-        int kind = random.nextInt(10);
+    static void make(Model.Edit edit, Space space, Model.View seen, boolean onlyAdds, SplittableRandom random) {
+        int kind = onlyAdds ? 0 : random.nextInt(10);
         int place = random.nextInt(1 << 20);
         edit.amount = random.nextBoolean() ? random.nextLong(-1_000_000, 1_000_000) : 0;
         space.update(all -> {
             all.<String>set("done").add(edit.word);
+            for (int picture = 0; picture < edit.pictures; picture++) {
+                byte[] noise = new byte[2_000];
+                new SplittableRandom(place + picture).nextBytes(noise);
+                all.<String>set("pictures").add(edit.word + HexFormat.of().formatHex(noise));
+            }
             if (edit.amount > 0) {
                 all.counter("count").increment(edit.amount);
             } else if (edit.amount < 0) {

@@ -39,6 +39,7 @@ final class Guard {
         if (frame instanceof Frame.State state) {
             mayRead(state.space(), "a state");
         } else if (frame instanceof Frame.More more) {
+            world.count("parts of large states");
             mayRead(more.space(), "a part of a state");
         } else if (frame instanceof Frame.Peer peer && peer.state() != null) {
             mayRead(peer.space(), "a presence");

@@ -21,7 +21,7 @@ final class Model {
     static final long NEVER = Long.MAX_VALUE;
 
     /** What a replica shows of a space. {@code done} has the words of all edits that it has. */
-    record View(Set<String> done, Set<String> items, Set<String> notes, String text, long count) {}
+    record View(Set<String> done, Set<String> items, Set<String> notes, String text, long count, int pictures) {}
 
     /** One change of a user, which has a word of its own. */
     static final class Edit {
@@ -32,6 +32,7 @@ final class Model {
         boolean adds;
 
         long amount;
+        int pictures;
         /** What it removes from the items and the text, and the notes that it saw when it deleted that object. */
         Set<String> removed = Set.of();
 
@@ -128,6 +129,15 @@ final class Model {
         });
     }
 
+    boolean isExact(String space, View view) {
+        try {
+            checkExact(space, view, space);
+            return true;
+        } catch (AssertionError torn) {
+            return false;
+        }
+    }
+
     /** Checks that all objects are exactly what the edits in a view make. */
     void checkExact(String space, View view, String where) {
         List<Edit> present =
@@ -141,6 +151,7 @@ final class Model {
         assertEquals(items, view.items, where + ": the set");
         assertEquals(notes, view.notes, where + ": the set that is deleted now and then");
         assertEquals(present.stream().mapToLong(edit -> edit.amount).sum(), view.count, where + ": the counter");
+        assertEquals(present.stream().mapToInt(edit -> edit.pictures).sum(), view.pictures, where + ": the large set");
         List<String> words = Stream.of(view.text.split("(?<=>)"))
                 .filter(word -> !word.isEmpty())
                 .sorted()

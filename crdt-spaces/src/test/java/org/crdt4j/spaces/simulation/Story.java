@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -37,8 +40,14 @@ final class Story {
         RESTORED_FILE,
         WRONG_CLOCK,
         SNAPSHOT,
+        UNLOADING,
+        LONG_PAUSE,
+        LARGE_EDIT,
+        EXPIRED_TOKEN,
         PRESENCE
     }
+
+    private static final Set<Mishap> DROPPING = EnumSet.of(Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
 
     private final World world;
     private final Model model;
@@ -48,6 +57,8 @@ final class Story {
     private final List<Long> backups = new ArrayList<>();
     private final Map<Long, Long> times = new HashMap<>();
 
+    private boolean allMayWrite;
+
     Story(World world, SplittableRandom random) {
         this.world = world;
         this.random = random;
@@ -56,6 +67,9 @@ final class Story {
             if (random.nextInt(5) < 2 || mishap == Mishap.OFFLINE) {
                 mishaps.add(mishap);
             }
+        }
+        if (mishaps.contains(Mishap.LARGE_EDIT) && random.nextBoolean()) {
+            mishaps.removeAll(DROPPING);
         }
         for (World.Device device : world.devices) {
             boolean isAnn = device.name.equals("ann");
@@ -84,9 +98,9 @@ final class Story {
             int choice = random.nextInt(10);
             try {
                 if (choice < 4) {
-                    edit(device.name, device.run.space(space), true);
+                    edit(device.name, device.run.space(space), true, 0);
                 } else if (choice < 6) {
-                    edit(server.name, server.run.space(space), false);
+                    edit(server.name, server.run.space(space), false, 0);
                 } else {
                     Mishap mishap = any(mishaps);
                     world.note(() -> mishap + " " + device.name + " " + server.name + " " + space);
@@ -103,17 +117,26 @@ final class Story {
         judge();
     }
 
+    /* An upload in parts may divide a transaction. The rest follows, unless the device or the space loses it first. */
+    private boolean mayBeTorn() {
+        return mishaps.contains(Mishap.LARGE_EDIT) && (!allMayWrite || !Collections.disjoint(mishaps, DROPPING));
+    }
+
     private Model.View view(String who, Space space) {
         Model.View view = Edits.view(space);
-        model.checkExact(space.name(), view, space.name() + " at " + who);
+        if (!mayBeTorn()) {
+            model.checkExact(space.name(), view, space.name() + " at " + who);
+        }
         return view;
     }
 
-    private void edit(String author, Space space, boolean isClient) {
+    private void edit(String author, Space space, boolean isClient, int pictures) {
         Model.View seen = view(author, space);
         Model.Edit edit = model.edit(author, space.name());
+        edit.pictures = pictures;
         world.note(() -> author + " writes " + edit.word + " on " + seen.done());
-        Runnable change = () -> Edits.make(edit, space, seen, random);
+        boolean isTorn = !model.isExact(space.name(), seen);
+        Runnable change = () -> Edits.make(edit, space, seen, isTorn, random);
         Runnable stored = () -> edit.storedAt = model.moment();
         if (isClient && random.nextBoolean()) {
             var unused = space.sync().confirm(change).thenRun(stored);
@@ -158,6 +181,17 @@ final class Story {
                     model.fileRestored(device.name);
                 });
             case WRONG_CLOCK -> device.skew = Duration.ofMinutes(random.nextInt(-90, 90));
+            case UNLOADING -> run.stepped().unload();
+            case LONG_PAUSE -> {
+                world.pass(4_000);
+                world.agenda.skip(random.nextBoolean() ? Duration.ofMinutes(15) : Duration.ofDays(8));
+            }
+            case LARGE_EDIT -> edit(run.name, run.space(space), run == device.run, 1 + random.nextInt(25));
+            case EXPIRED_TOKEN -> {
+                world.expired.add(device.name);
+                world.agenda.after(random.nextInt(2_000), () -> world.expired.remove(device.name));
+                server.endpoint.accessChanged();
+            }
             case SNAPSHOT -> run.stepped().snapshot(space);
             case PRESENCE -> device.run.space(space).sync().join(Map.of("at", Model.stamp(space) + model.moment()));
         }
@@ -291,6 +325,7 @@ final class Story {
         World.SPACES.forEach(space -> world.devices.forEach(device -> model.grant(device.name, space, Access.WRITE)));
         world.servers.forEach(server -> server.endpoint.accessChanged());
         world.pass(20_000);
+        allMayWrite = true;
         for (String space : World.SPACES) {
             Model.View served = served(space);
             for (World.Device device : world.devices) {

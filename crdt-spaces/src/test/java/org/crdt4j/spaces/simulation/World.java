@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,9 @@ final class World implements AutoCloseable {
     final List<Server> servers;
     final List<Device> devices;
     final List<Wire> wires = new ArrayList<>();
+    /** The users whose tokens are refused now. */
+    final Set<String> expired = new HashSet<>();
+
     private final Map<String, Integer> counts;
     private final List<Supplier<String>> trace = new ArrayList<>();
     /* The product catches what is thrown inside it. */
@@ -99,8 +104,8 @@ final class World implements AutoCloseable {
             run = new Run(name, agenda, database);
             Spaces spaces = run.start(Spaces.builder(name).replicas(replica -> replica.time(agenda)))
                     .spaces();
-            endpoint = SpaceEndpoint.<String>builder(spaces, (token, handshake) -> Optional.of(token), model::access)
-                    .clock(agenda)
+            endpoint = SpaceEndpoint.<String>builder(spaces, (token, handshake) -> expired.contains(token) ? Optional.empty() : Optional.of(token), model::access)
+                    .maxMessageBytes(64 << 10).clock(agenda)
                     .build();
             run.every(100, endpoint::tick);
         }
