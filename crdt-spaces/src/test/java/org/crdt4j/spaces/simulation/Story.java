@@ -250,10 +250,17 @@ final class Story {
 
     private void changeRights(World.Device device, World.Server server, String space) {
         if (!space.equals("diary")) {
+            if (random.nextBoolean()) { // so that an answer is waiting for a commit
+                world.servers.forEach(each -> edit(each.name, each.run.space(space), false, 0));
+                var unused = device.run.space(space).sync().synced();
+                world.pass(random.nextInt(60));
+            }
             Access access = any(List.of(Access.values()));
             world.note(() -> "  is " + access);
             model.grant(device.name, space, access);
-            server.endpoint.accessChanged(space);
+            if (random.nextInt(4) > 0) {
+                server.endpoint.accessChanged(space);
+            }
         }
     }
 
