@@ -20,7 +20,7 @@ final class Edits {
                 new TreeSet<>(all.<String>set("notes").elements()),
                 all.text("text").toString(),
                 all.counter("count").value(),
- all.set("pictures").size()));
+                all.set("pictures").size()));
     }
 
     /** Makes a random change in one transaction, and describes it in the edit. */

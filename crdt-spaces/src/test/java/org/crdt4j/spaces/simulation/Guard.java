@@ -36,6 +36,9 @@ final class Guard {
         }
         Frame frame = Frames.decode(message);
         world.note(() -> "  to " + user + ": " + frame);
+        if (frame instanceof Frame.State || frame instanceof Frame.Declined) {
+            world.answeredAt = world.agenda.now();
+        }
         if (frame instanceof Frame.State state) {
             mayRead(state.space(), "a state");
         } else if (frame instanceof Frame.More more) {

@@ -28,7 +28,10 @@ final class Run {
     }
 
     Stepped start(SpacesBuilder builder) {
-        builder.store(line.store()).lease(Duration.ofDays(1)).unloadAfter(Duration.ofMillis(1)).onLost(lost -> {});
+        builder.store(line.store())
+                .lease(Duration.ofDays(1))
+                .unloadAfter(Duration.ofMillis(1))
+                .onLost(lost -> {});
         stepped = Stepped.open(
                 builder,
                 role -> whileAlive(role.equals("client") ? clientThread : task -> agenda.soon(name + role, task)));

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.Set;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.socket.SocketSession;
@@ -47,7 +47,8 @@ final class Story {
         PRESENCE
     }
 
-    private static final Set<Mishap> DROPPING = EnumSet.of(Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
+    private static final Set<Mishap> DROPPING = EnumSet.of(
+            Mishap.RIGHTS, Mishap.RESET, Mishap.RESTORED_FILE, Mishap.RESTORED_DATABASE, Mishap.DELETED_SPACE);
 
     private final World world;
     private final Model model;
@@ -312,6 +313,7 @@ final class Story {
             World.SPACES.forEach(space -> device.run.space(space).sync());
         }
         world.pass(CALM_MILLIS);
+        assertTrue(world.agenda.now() - world.answeredAt > 3_000, "clients keep asking though nothing changes");
     }
 
     private void judge() {

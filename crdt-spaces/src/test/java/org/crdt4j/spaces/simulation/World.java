@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,6 +32,9 @@ final class World implements AutoCloseable {
     final List<Wire> wires = new ArrayList<>();
     /** The users whose tokens are refused now. */
     final Set<String> expired = new HashSet<>();
+
+    /** When a server has last answered a request. */
+    long answeredAt;
 
     private final Map<String, Integer> counts;
     private final List<Supplier<String>> trace = new ArrayList<>();
@@ -104,8 +107,12 @@ final class World implements AutoCloseable {
             run = new Run(name, agenda, database);
             Spaces spaces = run.start(Spaces.builder(name).replicas(replica -> replica.time(agenda)))
                     .spaces();
-            endpoint = SpaceEndpoint.<String>builder(spaces, (token, handshake) -> expired.contains(token) ? Optional.empty() : Optional.of(token), model::access)
-                    .maxMessageBytes(64 << 10).clock(agenda)
+            endpoint = SpaceEndpoint.<String>builder(
+                            spaces,
+                            (token, handshake) -> expired.contains(token) ? Optional.empty() : Optional.of(token),
+                            model::access)
+                    .maxMessageBytes(64 << 10)
+                    .clock(agenda)
                     .build();
             run.every(100, endpoint::tick);
         }
