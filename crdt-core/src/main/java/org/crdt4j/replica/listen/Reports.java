@@ -64,9 +64,7 @@ final class Reports {
     private Reports() {}
 
     /** Returns the report that leads from the first value to the second, null if they are equal. */
-    @SuppressWarnings(
-            "unchecked") // both reports have the class that is tested, and what is in them is only compared and passed
-                         // on
+    @SuppressWarnings("unchecked") // both have the tested class, and their content is only compared and passed on
     static @Nullable Object between(@Nullable Object before, @Nullable Object after) {
         if (Objects.equals(before, after)) {
             return null;

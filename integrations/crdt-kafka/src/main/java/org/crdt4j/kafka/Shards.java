@@ -61,9 +61,8 @@ final class Shards {
                     checkOpen();
                     shard.count();
                     if (cache.bytes() > limits.bytes()) {
-                        shard
-                                .measure(); // no other shard: a thread may hold the lock of its replica, and wait for
-                                            // this one
+                        // No other shard: a thread may hold the lock of its replica, and wait for this one.
+                        shard.measure();
                     }
                     admit.run();
                 });
