@@ -111,6 +111,14 @@ public final class ReplicaLog {
         return state.codec().decode(MessageFormat.INSTANCE, message);
     }
 
+    /** Says which replicas this one continues without loss. The undo history of a handle ends when it meets a replica with another number. */
+    public void setLineage(int number) {
+        lock.changing(() -> {
+            state.identity().setMoves(number);
+            return true;
+        });
+    }
+
     /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */
     public long heap() {
         return lock.reading(() -> HeapSize.of(state));

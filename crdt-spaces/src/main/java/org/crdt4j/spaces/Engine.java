@@ -234,6 +234,7 @@ final class Engine {
             cache.values().forEach(Resident::expire);
             await(allConfirmed());
             isStored = true;
+            threads.finishSnapshots(settings.patience());
         } finally {
             stop(isStored);
             if (wasInterrupted) {

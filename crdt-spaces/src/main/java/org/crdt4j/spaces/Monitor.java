@@ -61,7 +61,11 @@ final class Monitor {
             failures.incrementAndGet();
             long count = failuresInARow.incrementAndGet();
             if (Long.bitCount(count) == 1) {
-                LOGGER.log(Level.WARNING, problem + "; it is tried again (failure " + count + ")", failure);
+                try {
+                    LOGGER.log(Level.WARNING, problem + "; it is tried again (failure " + count + ")", failure);
+                } catch (RuntimeException | Error unlogged) { // as when the heap is full; it is counted, and the caller must go on
+                    failuresInARow.set(0);
+                }
             }
         }
     }

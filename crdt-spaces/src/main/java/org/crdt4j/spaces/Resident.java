@@ -79,6 +79,7 @@ final class Resident extends Cached {
         }
         admit.run();
         tenure = mine;
+        ReplicaLog.of(replica).setLineage(mine.lineage + generation());
         replica.onLocalEvent(this::take);
         boolean isWhole = apply(reading);
         measure();
@@ -134,7 +135,8 @@ final class Resident extends Cached {
      * Whether its lease has ended, but its unconfirmed changes can still be stored by the resident that replaces it. Not if it may have been
      * read after the restore: they may then have the numbers of lost events, which clients and other processes still have.
      */
-    boolean awaitsSuccessor() {
+    @Override
+    protected boolean awaitsSuccessor() {
         return lost == null && !isSucceeded && tenure().wasNeverShared() && tenure().wasRenewedSince(readAt);
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -188,6 +190,18 @@ public final class Space extends RoutedObjects {
     /** {@return the names that processes have created with different types, like {@link Replica#typeConflicts}} */
     public List<TypeConflict> typeConflicts() {
         return with(ANY_OBJECT, Replica::typeConflicts);
+    }
+
+    /** Calls a listener with each {@linkplain #typeConflicts conflict of types}: first the present ones, then each new one. */
+    public Subscription onTypeConflict(Consumer<? super TypeConflict> listener) {
+        Objects.requireNonNull(listener, "listener");
+        AtomicReference<Set<TypeConflict>> known = new AtomicReference<>(Set.of());
+        Consumer<Object> check = any -> {
+            List<TypeConflict> present = typeConflicts();
+            Set<TypeConflict> before = known.getAndSet(Set.copyOf(present));
+            present.stream().filter(each -> !before.contains(each)).forEach(listener);
+        };
+        return onChange("", check, check); // this follows the space when its replica is replaced
     }
 
     /**

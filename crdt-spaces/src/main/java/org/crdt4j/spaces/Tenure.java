@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.util.concurrent.ThreadLocalRandom;
 import java.time.Duration;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.store.Store;
@@ -9,6 +10,10 @@ import org.crdt4j.spaces.store.Store;
 final class Tenure {
 
     final Store.Lease lease;
+
+    /** Tells it from an earlier lease of the same identity, whose lost changes had the numbers that new ones get. */
+    final int lineage = ThreadLocalRandom.current().nextInt();
+
     private final Duration duration;
     private volatile boolean isOver;
     private volatile boolean wasNeverShared;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -24,10 +25,13 @@ final class Threads {
     /* so that upkeep which waits for the lock of a space does not hold up polling and unloading */
     private static final int TIMERS = 2;
 
+    private static final long LONGEST_FINISH_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final String name;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     private final List<ExecutorService> pools = new ArrayList<>();
+    private final ExecutorService snapshotPool;
     final Executor listeners;
     final Executor receipts;
     final Executor readers;
@@ -47,7 +51,8 @@ final class Threads {
         listeners = choice.apply("listeners", callbacks("listeners"));
         receipts = choice.apply("receipts", callbacks("receipts"));
         readers = choice.apply("reader", workers("reader", READERS));
-        snapshots = choice.apply("snapshots", workers("snapshots", 1));
+        snapshotPool = workers("snapshots", 1);
+        snapshots = choice.apply("snapshots", snapshotPool);
         sessions = choice.apply("sessions", workers("sessions", SESSIONS));
         client = choice.apply("client", workers("client", 1));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -70,7 +75,7 @@ final class Threads {
         return task -> execute(pool, task);
     }
 
-    private Executor workers(String role, int most) {
+    private ExecutorService workers(String role, int most) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 most,
                 most,
@@ -97,6 +102,16 @@ final class Threads {
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
         return thread;
+    }
+
+    /** Waits briefly for the snapshots that are due. Otherwise a log that only short-lived processes write would grow for ever. */
+    void finishSnapshots(Duration patience) {
+        snapshotPool.shutdown();
+        try {
+            boolean unused = snapshotPool.awaitTermination(Math.min(LONGEST_FINISH_NANOS, patience.toNanos()), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Lets the threads end. None is interrupted, since that would break a connection of the application's pool. */

@@ -25,6 +25,8 @@ public final class Line {
         private final CompletableFuture<Void> arrived = new CompletableFuture<>();
         private final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
 
+        private volatile RuntimeException failure = new StoreException("the connection broke", null);
+
         public void awaitArrival() {
             arrived.orTimeout(2, TimeUnit.MINUTES).join();
         }
@@ -37,10 +39,15 @@ public final class Line {
             verdict.complete(false);
         }
 
+        public void fail(RuntimeException thrown) {
+            failure = thrown;
+            fail();
+        }
+
         private void pass() {
             arrived.complete(null);
             if (!verdict.orTimeout(2, TimeUnit.MINUTES).join()) {
-                throw new StoreException("the connection broke", null);
+                throw failure;
             }
         }
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.crdt4j.spaces.cache.Confirmations;
+import java.util.ArrayList;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.LONG;
 import static org.crdt4j.faults.Processes.done;
@@ -169,5 +172,21 @@ final class CacheTest {
         assertEquals(List.of("replace a", "close a"), events);
         assertEquals(30, cache.bytes());
         assertNull(cache.acquireIfLoaded("b"));
+    }
+
+    @Test
+    void futuresThatCallersGaveUp_doNotPileUp() {
+        List<Runnable> completions = new ArrayList<>();
+        Confirmations confirmations = new Confirmations(0, completions::add);
+        CompletableFuture<Void> kept = confirmations.of(1);
+        for (int number = 2; number <= 10_000; number++) {
+            confirmations.of(number).cancel(false);
+        }
+
+        confirmations.confirm(10_000);
+        completions.forEach(Runnable::run);
+
+        assertTrue(kept.isDone());
+        assertTrue(completions.size() < 100, "kept: " + completions.size());
     }
 }

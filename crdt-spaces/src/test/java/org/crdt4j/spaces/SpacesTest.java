@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.replica.ReplicatedText;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.LONG;
 import static org.crdt4j.faults.Processes.done;
@@ -406,5 +407,102 @@ final class SpacesTest {
         assertThrows(IllegalArgumentException.class, () -> spaces.changes(-1, 1));
         assertThrows(IllegalArgumentException.class, () -> Spaces.builder("a").lease(Duration.ZERO));
         assertThrows(IllegalStateException.class, () -> Spaces.builder("a").open());
+    }
+
+    @Test
+    void undo_outlivesUnloading_butBringsNothingBackIntoADeletedSpace() {
+        Running one = processes.start(SpacesTest::hasty);
+        Space ann = one.space("ann");
+        ReplicatedText note = ann.text("note");
+        note.append("a secret");
+        note.delete(2, 8);
+        until(() -> one.spaces().stats().loaded() == 0);
+        assertTrue(note.undo());
+        assertEquals("a secret", note.toString());
+        note.delete(2, 8);
+
+        ann.delete();
+
+        assertFalse(note.undo());
+        assertEquals("", note.toString());
+    }
+
+    @Test
+    void undoOfALostEdit_leavesTheTextThatHasItsNumbersNow() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        ReplicatedText note = ann.text("note");
+        Line.Held commit = one.line().holdBefore("append");
+        note.append("lost");
+        commit.awaitArrival();
+        one.line().loseLease();
+        commit.resume();
+        until(() -> !one.losses().isEmpty());
+        ann.text("note").append("kept");
+
+        assertFalse(note.undo());
+
+        assertEquals("kept", note.toString());
+    }
+
+    @Test
+    void conflictOfTypes_isReportedOnce_alsoAfterADeletion() {
+        Space here = processes.start(new Line(processes.store).deaf(), builder -> builder).space("ann");
+        Space there = processes.start(new Line(processes.store).deaf(), builder -> builder).space("ann");
+        List<String> early = new CopyOnWriteArrayList<>();
+        List<String> late = new CopyOnWriteArrayList<>();
+        here.onTypeConflict(conflict -> early.add(conflict.object()));
+
+        for (String name : List.of("first", "second")) {
+            here.delete();
+            there.refresh();
+            stored(there, () -> there.counter(name).increment());
+            stored(here, () -> here.set(name).add("milk"));
+            until(() -> early.contains(name));
+            stored(here, () -> here.set(name).add("tea"));
+        }
+        here.onTypeConflict(conflict -> late.add(conflict.object()));
+
+        until(() -> !late.isEmpty());
+        assertEquals(List.of("first", "second"), early);
+        assertEquals(List.of("second"), late);
+    }
+
+    @Test
+    void close_finishesTheSnapshotThatIsDue() {
+        Running first = processes.start();
+        first.line().holdBefore("snapshot").fail();
+        stored(first.space("ann"), () -> first.space("ann").register("r").assign("x".repeat(20_000)));
+        until(() -> first.spaces().stats().failures() == 1);
+        Running brief = processes.start();
+        Line.Held snapshot = brief.line().holdBefore("snapshot");
+        brief.space("ann").names("", "", 1);
+        snapshot.awaitArrival();
+        Thread closing = new Thread(brief.spaces()::close);
+
+        closing.start();
+        until(() -> closing.getState() == Thread.State.TIMED_WAITING || !closing.isAlive());
+        snapshot.resume();
+        until(() -> !closing.isAlive());
+
+        assertEquals(1, brief.spaces().stats().snapshots());
+    }
+
+    @Test
+    void failureThatCannotBeLogged_doesNotEndTheWriting() {
+        final class Unprintable extends RuntimeException {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public String getMessage() {
+                throw new OutOfMemoryError("while logging");
+            }
+        }
+        Running one = processes.start();
+        one.line().holdBefore("append").fail(new Unprintable());
+
+        stored(one.space("ann"), () -> one.space("ann").counter("n").increment());
+
+        assertEquals(1, processes.start().space("ann").counter("n").value());
     }
 }

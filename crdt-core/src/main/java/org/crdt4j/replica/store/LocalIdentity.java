@@ -41,6 +41,11 @@ public final class LocalIdentity {
         moves++;
     }
 
+    /** Sets the count of moves, which is only ever compared. */
+    public void setMoves(int count) {
+        moves = count;
+    }
+
     int moves() {
         return moves;
     }

@@ -162,8 +162,8 @@ public final class Cache<K, V extends Cached> {
                 before.uncount();
                 value.usedAt = before.usedAt;
             }
-            awaitRoom(slot);
-            source.load(value, before, () -> awaitRoom(slot));
+            awaitRoom(slot, before != null);
+            source.load(value, before, () -> awaitRoom(slot, before != null));
             value.holders.incrementAndGet();
             slot.value = value;
             return value;
@@ -256,14 +256,17 @@ public final class Cache<K, V extends Cached> {
         }
     }
 
-    private void awaitRoom(Slot own) {
+    /* A replacement takes the room of the stale value and does not wait, since the others may be waiting for theirs too. */
+    private void awaitRoom(Slot own, boolean isReplacement) {
         long start = System.nanoTime();
         while (!fits(own)) {
             if (isClosed) {
                 throw source.closed();
             }
             if (!unloadOne(false) && !unloadOne(true)) {
-                if (System.nanoTime() - start > TimeUnit.NANOSECONDS.convert(limits.patience())
+                if (isReplacement) {
+                    return;
+                } else if (System.nanoTime() - start > TimeUnit.NANOSECONDS.convert(limits.patience())
                         || Thread.currentThread().isInterrupted()) {
                     throw source.full();
                 }
@@ -337,7 +340,7 @@ public final class Cache<K, V extends Cached> {
         boolean mayLeave = false;
         try {
             value.beforeUnloading();
-            mayLeave = value.isStale() || value.isConfirmed() || (drains && drain(value));
+            mayLeave = value.isStale() ? !value.awaitsSuccessor() : value.isConfirmed() || (drains && drain(value));
             return mayLeave;
         } finally {
             value.holders.set(mayLeave ? 0 : 1);

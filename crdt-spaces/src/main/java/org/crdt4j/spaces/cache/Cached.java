@@ -28,6 +28,11 @@ public abstract class Cached {
     /** Whether it must be replaced before the next use. Must be quick, and stay true. */
     protected abstract boolean isStale();
 
+    /** Whether it is stale, but must stay until it is replaced, since the replacement takes over what the log lacks. */
+    protected boolean awaitsSuccessor() {
+        return false;
+    }
+
     /** Called while nobody uses it, before it is asked whether it is confirmed. May make last changes. */
     protected void beforeUnloading() {}
 

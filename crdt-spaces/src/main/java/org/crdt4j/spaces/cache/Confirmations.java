@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** The futures that wait until a log has the changes up to some number. Thread-safe. */
 public final class Confirmations {
 
+    private static final int LEAST_TO_PRUNE = 64;
+
     private record Waiter(long number, CompletableFuture<Void> future) {}
 
     private final Executor receipts;
     private List<Waiter> waiting = List.of();
+    private int pruneAt = LEAST_TO_PRUNE;
     private long confirmed;
     private @Nullable RuntimeException failure;
 
@@ -42,6 +45,10 @@ public final class Confirmations {
         }
         if (waiting.isEmpty()) {
             waiting = new ArrayList<>(2);
+            pruneAt = LEAST_TO_PRUNE;
+        } else if (waiting.size() >= pruneAt) { // in an outage, callers give up by a timeout or by cancelling
+            waiting.removeIf(each -> each.future.isDone());
+            pruneAt = Math.max(LEAST_TO_PRUNE, 2 * waiting.size());
         }
         Waiter added = new Waiter(number, new CompletableFuture<>());
         waiting.add(added);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import java.util.stream.IntStream;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -117,14 +118,39 @@ final class SpacesOnSqliteTest extends FaultScenarios {
         CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
         long identity = processes.store.identities().iterator().next();
         until(() -> processes.store.lease(identity, Duration.ofHours(1)).isPresent());
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("spaces.db"));
-                Statement statement = connection.createStatement()) {
-            statement.executeUpdate("delete from crdt_identity");
-        }
+        dropIdentities();
 
         commit.resume();
 
         assertThrows(CompletionException.class, () -> done(tea));
         assertEquals(Set.of("milk"), cart(ann));
+    }
+
+    @Test
+    void failoverWhileMemoryIsShort_dropsNoSpaceThatAwaitsItsReplacement() throws SQLException {
+        Running one = processes.start(builder -> builder.memory(400_000));
+        List<Space> all = IntStream.range(0, 12).mapToObj(index -> one.space("s" + index)).toList();
+        String large = "x".repeat(50_000);
+        Line.Held commit = one.line().holdBefore("append");
+        CompletableFuture<Void> confirmed = all.get(0).confirm(() -> {
+            all.forEach(space -> add(space, "milk"));
+            all.forEach(space -> add(space, large));
+        });
+        commit.awaitArrival();
+        dropIdentities();
+
+        commit.resume();
+
+        done(confirmed);
+        Running next = processes.start();
+        all.forEach(space -> assertEquals(Set.of("milk", large), cart(next.space(space.name()))));
+        assertEquals(List.of(), one.losses());
+    }
+
+    private void dropIdentities() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("spaces.db"));
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("delete from crdt_identity");
+        }
     }
 }
