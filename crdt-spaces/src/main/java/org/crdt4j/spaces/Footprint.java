@@ -14,6 +14,11 @@ final class Footprint {
     private static final long MOST_HEAP_OF_A_BYTE = 40;
     private static final long USUAL_HEAP_OF_A_BYTE = 12;
     private static final long HEAP_OF_AN_UNCONFIRMED_BYTE = 3;
+    /* In a small space the first change of each object dominates: 64 bytes for an encoded one in an operation-based text. */
+    private static final long SMALL_BYTES = 1 << 10;
+    private static final long MOST_HEAP_OF_A_FIRST_BYTE = 80;
+    private static final long HEAP_OF_AN_EMPTY_STATE = 2_200;
+
     private static final long LEAST_GROWTH = 4 << 10;
     private static final long LOOSE = 8;
 
@@ -23,6 +28,16 @@ final class Footprint {
     /** Makes a guess before a space is decoded. */
     void expect(long encodedBytes) {
         measured = USUAL_HEAP_OF_A_BYTE * encodedBytes;
+    }
+
+    /** Takes a bound in place of the first measurement, which takes much of the time to load a small space. Returns false for a larger one. */
+    boolean guess(long encodedBytes) {
+        if (encodedBytes > SMALL_BYTES) {
+            return false;
+        }
+        measured = HEAP_OF_AN_EMPTY_STATE;
+        growth += MOST_HEAP_OF_A_FIRST_BYTE * encodedBytes;
+        return true;
     }
 
     void add(long messageBytes) {

@@ -82,7 +82,9 @@ final class Resident extends Cached {
         ReplicaLog.of(replica).setLineage(mine.lineage + generation());
         replica.onLocalEvent(this::take);
         boolean isWhole = apply(reading);
-        measure();
+        if (isMemoryShort() || !guess(reading)) {
+            measure();
+        }
         admit.run();
         if (before != null) {
             succeed(before, isWhole);
@@ -213,9 +215,20 @@ final class Resident extends Cached {
     /** Must follow each use, outside the lock of the replica. */
     void settle() {
         unconfirmed.catchUp();
-        if (hasDoubled && (engine.cache.bytes() > engine.settings.memory() / 2 || isLoose())) {
+        if (hasDoubled && (isMemoryShort() || isLoose())) {
             measure();
         }
+    }
+
+    private boolean isMemoryShort() {
+        return engine.cache.bytes() > engine.settings.memory() / 2;
+    }
+
+    /* the upkeep measures it later */
+    private synchronized boolean guess(Reading reading) {
+        boolean isSmall = footprint.guess(reading.snapshotBytes + reading.changeBytes);
+        grow(0);
+        return isSmall;
     }
 
     private synchronized boolean isLoose() {

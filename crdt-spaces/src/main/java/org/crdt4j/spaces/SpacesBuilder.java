@@ -108,7 +108,7 @@ public final class SpacesBuilder {
      * Sets how much heap the loaded spaces may take, by default a quarter of the maximum. Beyond that, spaces that were not used lately are
      * unloaded. A single space is loaded whatever its size.
      *
-     * @param bytes the budget; a space is measured when it is loaded, and again as it grows
+     * @param bytes the budget; a space is measured when it is loaded or soon after, and again as it grows
      */
     public SpacesBuilder memory(long bytes) {
         if (bytes < 1) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.op.OpText;
 import org.crdt4j.replica.ReplicatedText;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.LONG;
@@ -504,5 +505,19 @@ final class SpacesTest {
         stored(one.space("ann"), () -> one.space("ann").counter("n").increment());
 
         assertEquals(1, processes.start().space("ann").counter("n").value());
+    }
+
+    @Test
+    void smallSpace_isCountedWithAtLeastItsHeap_beforeItIsMeasured() {
+        Running writer = processes.start();
+        Space ann = writer.space("ann");
+        stored(ann, () -> ann.operations("note", OpText.type()).update(text -> text.append("a")));
+        Running roomy = processes.start();
+        Running tight = processes.start(builder -> builder.memory(1));
+
+        roomy.space("ann").names("", "", 1);
+        tight.space("ann").names("", "", 1);
+
+        assertTrue(roomy.spaces().stats().memory() >= tight.spaces().stats().memory());
     }
 }

@@ -130,6 +130,7 @@ final class SpacesOnSqliteTest extends FaultScenarios {
     void failoverWhileMemoryIsShort_dropsNoSpaceThatAwaitsItsReplacement() throws SQLException {
         Running one = processes.start(builder -> builder.memory(400_000));
         List<Space> all = IntStream.range(0, 12).mapToObj(index -> one.space("s" + index)).toList();
+        all.forEach(space -> addStored(space, "tea"));
         String large = "x".repeat(50_000);
         Line.Held commit = one.line().holdBefore("append");
         CompletableFuture<Void> confirmed = all.get(0).confirm(() -> {
@@ -143,7 +144,7 @@ final class SpacesOnSqliteTest extends FaultScenarios {
 
         done(confirmed);
         Running next = processes.start();
-        all.forEach(space -> assertEquals(Set.of("milk", large), cart(next.space(space.name()))));
+        all.forEach(space -> assertEquals(Set.of("tea", "milk", large), cart(next.space(space.name()))));
         assertEquals(List.of(), one.losses());
     }
 
