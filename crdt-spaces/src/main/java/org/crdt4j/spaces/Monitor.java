@@ -63,7 +63,8 @@ final class Monitor {
             if (Long.bitCount(count) == 1) {
                 try {
                     LOGGER.log(Level.WARNING, problem + "; it is tried again (failure " + count + ")", failure);
-                } catch (RuntimeException | Error unlogged) { // as when the heap is full; it is counted, and the caller must go on
+                } catch (RuntimeException
+                        | Error unlogged) { // as when the heap is full; it is counted, and the caller must go on
                     failuresInARow.set(0);
                 }
             }

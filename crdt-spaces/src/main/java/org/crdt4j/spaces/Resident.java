@@ -142,6 +142,11 @@ final class Resident extends Cached {
         return lost == null && !isSucceeded && tenure().wasNeverShared() && tenure().wasRenewedSince(readAt);
     }
 
+    /** Whether it has been replaced and has no change left. Its futures then wait for the commit of its successor. */
+    boolean isHandedOver() {
+        return isSucceeded && unconfirmed.isEmpty();
+    }
+
     /** Applies and stores changes of other replicas. */
     void merge(List<byte[]> messages) {
         unconfirmed.add(null, messages);

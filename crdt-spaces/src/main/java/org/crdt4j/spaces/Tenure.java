@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import java.util.concurrent.ThreadLocalRandom;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.store.Store;
 

@@ -108,7 +108,8 @@ final class Threads {
     void finishSnapshots(Duration patience) {
         snapshotPool.shutdown();
         try {
-            boolean unused = snapshotPool.awaitTermination(Math.min(LONGEST_FINISH_NANOS, patience.toNanos()), TimeUnit.NANOSECONDS);
+            boolean unused = snapshotPool.awaitTermination(
+                    Math.min(LONGEST_FINISH_NANOS, patience.toNanos()), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();
         }

@@ -214,7 +214,7 @@ final class Writer implements Runnable {
     }
 
     private void replace(Resident resident) {
-        if (!resident.awaitsSuccessor()) {
+        if (!resident.awaitsSuccessor() && !resident.isHandedOver()) {
             resident.end(Reason.FENCED);
         }
         engine.reader.request(resident.name);

@@ -25,7 +25,7 @@ public final class Line {
         private final CompletableFuture<Void> arrived = new CompletableFuture<>();
         private final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
 
-        private volatile RuntimeException failure = new StoreException("the connection broke", null);
+        private volatile Exception failure = new StoreException("the connection broke", null);
 
         public void awaitArrival() {
             arrived.orTimeout(2, TimeUnit.MINUTES).join();
@@ -39,12 +39,12 @@ public final class Line {
             verdict.complete(false);
         }
 
-        public void fail(RuntimeException thrown) {
+        public void fail(Exception thrown) {
             failure = thrown;
             fail();
         }
 
-        private void pass() {
+        private void pass() throws Exception {
             arrived.complete(null);
             if (!verdict.orTimeout(2, TimeUnit.MINUTES).join()) {
                 throw failure;
@@ -109,16 +109,22 @@ public final class Line {
     private Object call(Object target, Method method, Object[] arguments) throws Throwable {
         String name = method.getName();
         calls.computeIfAbsent(name, key -> new AtomicInteger()).incrementAndGet();
-        Optional.ofNullable(before.remove(name)).ifPresent(Held::pass);
+        pass(before.remove(name));
         if (isCut) {
             throw new StoreException("the line is cut", null);
         }
         try {
             Object result = method.invoke(target, arguments);
-            Optional.ofNullable(after.remove(name)).ifPresent(Held::pass);
+            pass(after.remove(name));
             return result;
         } catch (InvocationTargetException failure) {
             throw failure.getCause();
+        }
+    }
+
+    private static void pass(Held held) throws Exception {
+        if (held != null) {
+            held.pass();
         }
     }
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.crdt4j.spaces.cache.Confirmations;
-import java.util.ArrayList;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.LONG;
 import static org.crdt4j.faults.Processes.done;
@@ -11,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
+import org.crdt4j.spaces.cache.Confirmations;
 import org.junit.jupiter.api.Test;
 
 /** The cache on its own, with what only a log like Kafka's needs of it. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.op.OpText;
-import org.crdt4j.replica.ReplicatedText;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.LONG;
 import static org.crdt4j.faults.Processes.done;
@@ -28,9 +26,11 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
+import org.crdt4j.op.OpText;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
+import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
@@ -448,8 +448,12 @@ final class SpacesTest {
 
     @Test
     void conflictOfTypes_isReportedOnce_alsoAfterADeletion() {
-        Space here = processes.start(new Line(processes.store).deaf(), builder -> builder).space("ann");
-        Space there = processes.start(new Line(processes.store).deaf(), builder -> builder).space("ann");
+        Space here = processes
+                .start(new Line(processes.store).deaf(), builder -> builder)
+                .space("ann");
+        Space there = processes
+                .start(new Line(processes.store).deaf(), builder -> builder)
+                .space("ann");
         List<String> early = new CopyOnWriteArrayList<>();
         List<String> late = new CopyOnWriteArrayList<>();
         here.onTypeConflict(conflict -> early.add(conflict.object()));

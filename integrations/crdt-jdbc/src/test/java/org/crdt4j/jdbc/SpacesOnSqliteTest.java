@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import java.util.stream.IntStream;
 import static org.crdt4j.faults.Line.until;
 import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.crdt4j.faults.FaultScenarios;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes.Running;
@@ -129,7 +129,8 @@ final class SpacesOnSqliteTest extends FaultScenarios {
     @Test
     void failoverWhileMemoryIsShort_dropsNoSpaceThatAwaitsItsReplacement() throws SQLException {
         Running one = processes.start(builder -> builder.memory(400_000));
-        List<Space> all = IntStream.range(0, 12).mapToObj(index -> one.space("s" + index)).toList();
+        List<Space> all =
+                IntStream.range(0, 12).mapToObj(index -> one.space("s" + index)).toList();
         all.forEach(space -> addStored(space, "tea"));
         String large = "x".repeat(50_000);
         Line.Held commit = one.line().holdBefore("append");
