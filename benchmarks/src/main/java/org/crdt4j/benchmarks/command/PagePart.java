@@ -18,7 +18,8 @@ enum PagePart {
     NODES(Section.PAIR, Section.CLUSTER),
     LIBRARIES(Section.WORKLOADS),
     CACHE(Section.CACHE),
-    SPACES(Section.SPACES);
+    SPACES(Section.SPACES),
+    EDITORS(Section.EDITORS);
 
     private static final int OBJECT_COUNT = 100_000;
 
@@ -64,9 +65,10 @@ enum PagePart {
                         Probe.storage(OBJECT_COUNT).briefly(13));
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
+            case EDITORS -> List.of(Probe.EDITORS);
             case SPACES ->
                 List.of(
-                        Probe.spaces(List.of("writes", "hot", "listener", "load", "heap")),
+                        Probe.spaces(List.of("writes", "listener", "load", "heap")),
                         Probe.manySpaces(OBJECT_COUNT, Measure.SPACES_MANY, Measure.SPACES_MANY_HEAP));
         };
     }

@@ -94,7 +94,7 @@ final class Session {
         Collection<RunResult> results = List.of();
         try {
             results = new Runner(options(step)).run();
-        } catch (RunnerException e) {
+        } catch (RunnerException | RuntimeException e) {
             if (String.valueOf(e.getMessage()).contains("Another JMH instance")) {
                 throw BenchException.failure(
                         "another benchmark is running on this machine, which would invalidate both results");

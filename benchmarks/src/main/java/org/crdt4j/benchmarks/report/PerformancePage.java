@@ -106,6 +106,8 @@ public final class PerformancePage {
                         .filter(ours -> figure.unit() == Unit.COUNT
                                 ? figure.value() > ours.value()
                                 : figure.value() < ours.value())
+                        .filter(ours ->
+                                !rounded(ours.value(), ours.unit()).equals(rounded(figure.value(), ours.unit())))
                         .isPresent();
     }
 

@@ -84,7 +84,7 @@ class BenchCommandTest {
         assertEquals(1, run("--page", "--only", "spaces", "--jdbc", "none", "--out", folder.toString()));
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("repeat them with --page --only spaces"));
         assertEquals(List.of("page-smoke.json", "page-smoke.md"), files());
-        assertTrue(Files.readString(folder.resolve("page-smoke.md")).matches("(?s).*starter takes \\d.*"));
+        assertTrue(Files.readString(folder.resolve("page-smoke.md")).matches("(?s).*starter \\| \\d.*"));
     }
 
     @Test
