@@ -20,7 +20,7 @@ import org.crdt4j.crdt.SetChange;
 import org.crdt4j.set.AddWinsSet;
 import org.junit.jupiter.api.Test;
 
-/** The encoded sizes, which docs/internals/wire-format.md repeats. */
+/** The encoded sizes of typical deltas and states. */
 final class CompactnessTest {
 
     private static final long SEED = 7;

@@ -64,7 +64,7 @@ final class CommandHelp {
                 """),
             Map.entry("run ride", RESULTS.formatted("vehicle, epoch_s, lat, lon, trip")),
             Map.entry("conformance", """
-                  DIR               directory with the .json files to run; docs/internals/testing.md describes them
+                  DIR               directory with the .json files to run
                 """),
             Map.entry("node", """
                   --name NAME              display name of the replica

@@ -50,6 +50,7 @@ final class TypesTest {
         var inDublin = dublin.mapOf("carts", AddWinsSet.<String>type());
         var inMadrid = madrid.mapOf("carts", AddWinsSet.<String>type());
         inDublin.update("ann", cart -> cart.add("tea"));
+        // end
         dublin.deltasSince(madrid.version()).forEach(madrid::receive);
 
         inDublin.remove("ann"); // at the same time ...
@@ -59,7 +60,6 @@ final class TypesTest {
 
         System.out.println(inDublin.snapshot() + " " + inMadrid.snapshot());
         // {ann=[salt]} {ann=[salt]}: the update wins, and the tea that was removed is gone
-        // end
     }
 
     @Test
@@ -81,10 +81,8 @@ final class TypesTest {
         }
         System.out.println(seats.value() + " left"); // 8 left
         // end
-        // snippet: reclaim
         Map<String, BigInteger> taken = madrid.reclaimRights(dublin.id()); // Dublin is gone
         System.out.println(taken); // {seats=8}
-        // end
     }
 
     @Test
