@@ -26,6 +26,13 @@ import org.jspecify.annotations.Nullable;
  * declaring class, so renaming a superclass is a change too.
  *
  * <p>Immutable.
+ *
+ * <p>A value that the older version can represent is stored with exactly that version's bytes. Until {@code removed} is replaced with
+ * {@code dropped}, each value that has the component takes about 150 bytes more memory.
+ *
+ * <p>Replicas detect undeclared changes when they exchange digests: {@code Reaction.refusals()} names the class, and {@code
+ * stats().refused()} counts an {@code IncompatibleTypeException}. Pushes over your own transport that precede the first digest pass
+ * unchecked. Before {@code deltasSince}, you can send {@code replica.capabilities()} and check the reaction.
  */
 public final class ClassHistory {
 

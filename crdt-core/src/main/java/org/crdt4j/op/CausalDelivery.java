@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * replicas wait for it, finding each of them takes O(log replicas). Memory: two numbers for each replica, and the waiting operations. Uses
  * no threads, and no time except that of the clock. Not thread-safe.
  *
+ * <p>Each operation gets a dot (its author and a number), a time, and its dependencies: what its author had delivered of others since its
+ * own last operation. If the size of operations is not under your control, pass their size to {@code receive} or a measure to the
+ * constructor; otherwise only their tags count towards the limit.
+ *
  * <p>Birman, Schiper, Stephenson, "Lightweight Causal and Atomic Group Multicast", 1991; Baquero, Almeida, Shoker, "Pure Operation-Based
  * Replicated Data Types", 2017.
  *

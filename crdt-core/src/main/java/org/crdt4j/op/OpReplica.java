@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An observer of the object may call {@link #update} and {@link #receive}. Not thread-safe.
  *
+ * <p>An operation without an effect, such as removing an absent element, still has to be sent, since its author's later operations depend
+ * on it. Check first to avoid that.
+ *
  * @param <T> the object
  * @param <O> its operations
  */

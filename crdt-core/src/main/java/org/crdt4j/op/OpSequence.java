@@ -19,6 +19,8 @@ import org.crdt4j.sequence.SequenceStore;
  * <p>Its operations need causal delivery, see {@link CausalDelivery}. Its costs are those of {@link OpText}. Elements must be immutable.
  * Not thread-safe.
  *
+ * <p>Only {@code compact(versions)} compacts it, since it cannot put back elements that were inserted beside dropped names.
+ *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
 public final class OpSequence<E> extends SequenceOperations<Sequence<E>, ListChange<E>> {

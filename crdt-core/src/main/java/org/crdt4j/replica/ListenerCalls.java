@@ -18,6 +18,10 @@ import org.crdt4j.replica.listen.Callbacks;
  *
  * <p>Listeners are called one at a time, in the order of the changes. They may read and change objects, and should return quickly. If they do not keep up, the
  * changes of an object are merged into one, from the state that they last received to the current one; see docs/guide/listeners.md.
+ *
+ * <p>A writer does not run the listeners of another thread's change. Without a node, it waits for its turn for at most 200 ms, or 30 ms
+ * if the running listener is blocked. Then it leaves its calls to the common pool, and closing the replica waits up to 5 s for them. Only
+ * if that pool has no free thread for 200 ms does a writer make them.
  */
 public final class ListenerCalls {
 

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A transaction belongs to the thread that makes the update, and ends with it: its handles throw afterwards. Another thread that uses
  * one waits for the end of the update, and then gets an exception.
+ *
+ * <p>Large means a state of 512 bytes or more. Of the automatic compactions, only every 256th drops the copy.
  */
 public final class Transaction implements ReplicaObjects {
 

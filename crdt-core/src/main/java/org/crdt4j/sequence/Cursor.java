@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. A {@linkplain
  * Text#compact compaction} keeps the elements of the last 256 cursors that were made or resolved at this replica. Once it has dropped the
  * element, the other neighbour is used, and after that the original index.
+ *
+ * <p>A compaction also keeps the places of the last 128 deletions. The cursors that it keeps are those used since the replica started.
  */
 public final class Cursor {
 

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * A removed item leaves no metadata. Each item stores its own position, usually in about 20 bytes, and in more after many inserts
  * between the latest items. For many elements, a {@link Sequence} is smaller and faster. Values must be immutable. Not thread-safe.
  *
+ * <p>An undone removal brings back the same item, so it is there once if two users undo theirs. An item takes 40 to 65 bytes beyond its
+ * value, however often it is moved, and several hundred if each is inserted beside the latest one, on changing sides.
+ *
  * <p>Kleppmann, "Moving Elements in List CRDTs", 2020.
  *
  * @param <E> the values

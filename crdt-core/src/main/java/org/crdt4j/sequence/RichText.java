@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * it costs in a text, plus O(log marks), also with an observer. Marking a range takes that time for each mark that begins or ends in it,
  * and so does a deletion that is recorded for undo, which also counts the removed text beside it. The first use after loading or compaction indexes all marks. Not thread-safe.
  *
+ * <p>{@code replace} and {@code edit} give new text the marks of the text that it replaces. An undo keeps the marks that others have made
+ * since, also on deleted text. An observer gets the splices of the text, then the ranges whose marks have changed.
+ *
  * <p>Litt, Lim, Kleppmann, van Hardenberg, "Peritext: A CRDT for Collaborative Rich Text Editing", 2022.
  */
 public final class RichText extends EditableCrdt<RichStore, RichTextChange> {

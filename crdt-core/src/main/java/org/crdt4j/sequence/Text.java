@@ -24,6 +24,11 @@ import org.crdt4j.crdt.TextChange;
  * takes O(n log n), and so does {@link #deltaSince}, which lists all removed stretches. The name of a removed character is kept until a
  * {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
+ * <p>A run of typed or pasted characters is one entry, whatever its length. {@code edit} compares word by word, and letter by letter
+ * within a corrected word. A compaction takes O(n log n) in one step, and waits until a sixteenth of the entries has changed; {@code
+ * compact(versions)} keeps the entries that later text is attached to. A replica that has typed beside dropped entries puts its text back
+ * as new characters. If someone deletes that text at the same moment, and the push of the deletion is lost, it stays.
+ *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */
 public final class Text extends OrderedCrdt<TextChange> {

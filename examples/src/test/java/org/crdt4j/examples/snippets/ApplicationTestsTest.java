@@ -46,7 +46,6 @@ class ApplicationTestsTest {
 
     @Test
     void clock() {
-        // snippet: test-clock
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         try (Replica replica = Replica.builder("eu")
                 .id(ReplicaId.of(1)) // the same in each run
@@ -57,7 +56,6 @@ class ApplicationTestsTest {
             replica.<String, Integer>map("prices").put("tea", 6);
             assertEquals(Optional.of(6), replica.map("prices").get("tea"));
         }
-        // end
     }
 
     @Test

@@ -10,7 +10,6 @@ import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.ValueChange;
 
 /** A type that is not part of the library: the highest score ever reached. Of concurrent raises, the higher one wins. */
-// snippet: own-type
 final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueChange<Optional<Long>>> {
 
     private static final Lattice<Optional<Long>> LATTICE = Lattice.maxOf();
@@ -41,4 +40,3 @@ final class HighScore extends LatticeCrdt<LatticeValue<Optional<Long>>, ValueCha
     @Override
     public void checkInvariants() {} // every value is valid
 }
-// end

@@ -44,20 +44,16 @@ final class HistoryTest {
                     new TextChange(List.of(new TextChange.Splice(11, 0, " on Mars"))),
                     since.get(0).change());
 
-            // snippet: history-restore
             history.restore(approved); // all objects
             history.restore(approved, name -> name.startsWith("title")); // or some
-            // end
             assertEquals("Open a shop", plan.text("title").toString());
 
-            // snippet: history-revisions
             List<Revision> page = history.revisions(50); // the newest first
             for (Revision revision : page) {
                 System.out.println(revision.author() + " changed " + revision.objects());
             }
             List<Revision> older =
                     history.revisionsBefore(page.get(page.size() - 1).number(), 50);
-            // end
             assertEquals(
                     List.of(3L, 2L, 1L), page.stream().map(Revision::number).toList());
             assertEquals(List.of(), older);

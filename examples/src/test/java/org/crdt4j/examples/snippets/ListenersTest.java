@@ -20,13 +20,11 @@ final class ListenersTest {
     }
 
     private static void showExecutor() throws InterruptedException {
-        // snippet: listener-executor
         ExecutorService screen = Executors.newSingleThreadExecutor(); // or SwingUtilities::invokeLater
         Replica replica = Replica.builder("eu").listenerExecutor(screen).open();
         replica.set("tags")
                 .onChange(change -> System.out.println(change.change().added())); // [new], on that thread
         replica.set("tags").add("new");
-        // end
         screen.shutdown();
         assertTrue(screen.awaitTermination(30, TimeUnit.SECONDS));
         replica.close();

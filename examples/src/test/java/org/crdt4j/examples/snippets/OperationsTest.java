@@ -25,7 +25,6 @@ final class OperationsTest {
         ReplicaId one = ReplicaId.of(1);
         ReplicaId two = ReplicaId.of(2);
         ReplicaId three = ReplicaId.of(3);
-        // snippet: delivery
         HybridClock clock = new HybridClock(InstantSource.system());
         CausalDelivery<String> ann = new CausalDelivery<>(one, clock);
         CausalDelivery<String> bob = new CausalDelivery<>(two, clock);
@@ -44,6 +43,5 @@ final class OperationsTest {
             System.out.println(next.operation());
         }
         System.out.println("stable: " + stability.stable()); // all three are known to have the question
-        // end
     }
 }

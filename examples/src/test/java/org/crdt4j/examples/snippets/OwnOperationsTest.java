@@ -44,7 +44,6 @@ final class OwnOperationsTest {
     }
     // end
 
-    // snippet: own-operations-hiding
     static class VetoList extends WishList {
         @Override
         public Set<String> value(List<Wish> kept) {
@@ -69,7 +68,6 @@ final class OwnOperationsTest {
             return other.wanted() && other.thing().equals(veto.thing()); // ... with those that it beat
         }
     }
-    // end
 
     @Test
     void wishList_keepsWhatSomebodyWants() throws Throwable {
@@ -77,7 +75,6 @@ final class OwnOperationsTest {
     }
 
     private static void use() {
-        // snippet: own-operations-use
         OpType<PureOperationLog<Wish, Set<String>>, Wish, PureLog<Wish>> wishes =
                 PureOperationLog.type("wish-list", new WishList(), WireFormat.value());
         HybridClock clock = new HybridClock(InstantSource.system());
@@ -90,7 +87,6 @@ final class OwnOperationsTest {
         ann.receive(wanted);
         bob.receive(withdrawn);
         System.out.println(ann.object().value() + " " + bob.object().value()); // [tea] [tea]
-        // end
     }
 
     @Test

@@ -40,10 +40,8 @@ final class OwnTypeTest {
         Laws.of(subject).checkAll(1, 1_000); // seeds 1 to 1,000
         // end
 
-        // snippet: own-small-scope
         SmallScope.Counts all = SmallScope.of(subject, List.of(7L, 9L)).check(3);
         System.out.println(all.schedules() + " schedules"); // 986 schedules
-        // end
     }
 
     @Test
@@ -98,7 +96,6 @@ final class OwnTypeTest {
     }
 
     private static void showUse() {
-        // snippet: own-use
         Replica dublin = Replica.builder("dublin").type(HighScore.TYPE).open();
         Replica madrid = Replica.builder("madrid").type(HighScore.TYPE).open();
         dublin.object("best", HighScore.TYPE).update(score -> score.raise(7));
@@ -106,6 +103,5 @@ final class OwnTypeTest {
 
         madrid.deltasSince(dublin.version()).forEach(dublin::receive);
         System.out.println(dublin.object("best", HighScore.TYPE).read(HighScore::value)); // Optional[9]
-        // end
     }
 }

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** The binding to Swing in docs/guide/text.md. */
 final class SwingTextTest {
 
-    // snippet: text-swing
     /** Keeps the document of a Swing editor and a text the same. To be made and used on the event thread. */
     static final class SwingText implements DocumentListener {
 
@@ -92,7 +91,6 @@ final class SwingTextTest {
         @Override
         public void changedUpdate(DocumentEvent event) {}
     }
-    // end
 
     private static String contentOf(Document document) {
         try {

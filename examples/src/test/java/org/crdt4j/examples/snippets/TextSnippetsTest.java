@@ -57,13 +57,11 @@ final class TextSnippetsTest {
         Text here = new Text(ReplicaContext.of(ReplicaId.of(1), new HybridClock(InstantSource.system())));
         Text there = new Text(ReplicaContext.of(ReplicaId.of(2), new HybridClock(InstantSource.system())));
         here.append("Hello");
-        // snippet: text-stream
         var encoder = Codec.standard().encoder(Text.type()); // one for each connection
         var decoder = Codec.standard().decoder(Text.type()); // at its other end
         there.join(decoder.decode(encoder.encode(here.state())));
         byte[] keystroke = encoder.encode(here.append("!"));
         there.join(decoder.decode(keystroke));
-        // end
         assertEquals("Hello!", there.value());
         assertEquals(6, keystroke.length);
     }
@@ -80,11 +78,9 @@ final class TextSnippetsTest {
         });
         // end
         assertEquals("Hello, Galway!", notes.toString());
-        // snippet: text-edit
         String shown = notes.toString();
         String returned = shown.replace("Hello", "Goodbye"); // what the user made of it
         notes.edit(shown, returned);
-        // end
         assertEquals("Goodbye, Galway!", notes.toString());
     }
 
@@ -136,12 +132,10 @@ final class TextSnippetsTest {
         String typed = "Hello, world";
         int caret = 6;
         notes.insert(0, "> "); // the page does not have it yet
-        // snippet: text-browser
         notes.edit(copy, typed); // the page's copy before and after the user has typed
         String cursor = notes.cursor(typed, caret).toString();
         replica.expiringMap("cursors").put(person, cursor, Duration.ofSeconds(15));
         String answer = notes.toString(); // the page shows it, and has it as its copy from now on
-        // end
         assertEquals("> Hello, world", answer);
         assertEquals(8, notes.indexOf(Cursor.parse(cursor)));
     }

@@ -213,7 +213,6 @@ final class TypesTest {
     }
 
     private static void showEvents() {
-        // snippet: events
         HybridClock clock = new HybridClock(InstantSource.system());
         WireFormat<SourceState<OpPnCounter.Add, Sums>> format = SourceState.format(OpPnCounter.type());
         var madrid = new SourceConsumer<>(OpPnCounter.type(), ReplicaId.random(), clock);
@@ -231,7 +230,6 @@ final class TypesTest {
         System.out.println(
                 dublin.replica().object().value() + ", read on at " + dublin.position(new SourcePartition("sales", 0)));
         // 7, read on at 2
-        // end
     }
 
     @Test

@@ -50,7 +50,6 @@ final class ValuesTest {
     }
 
     private static void showHistory() {
-        // snippet: values-history-use
         Codec older = Codec.builder().register(FirstCustomer.class, 100).build();
         Codec newer = Codec.builder().register(Customer.class, 100, HISTORY).build();
         Replica dublin = Replica.builder("dublin").codec(older).open();
@@ -63,7 +62,6 @@ final class ValuesTest {
 
         System.out.println(madrid.map("customers").get(1)); // Optional[Customer[email=, name=Ann, town=Cork]]
         System.out.println(dublin.map("customers").get(2)); // Optional[FirstCustomer[name=Bob, age=0, city=Vigo]]
-        // end
     }
 
     @Test
@@ -79,7 +77,6 @@ final class ValuesTest {
 
     @Test
     void classes_withACodecOfTheirOwn() {
-        // snippet: values-own
         Codec codec = Codec.builder()
                 .register(Path.class, 100, Path::toString, Path::of)
                 .register(
@@ -90,7 +87,6 @@ final class ValuesTest {
                 .build();
         Replica replica = Replica.builder("eu").codec(codec).open();
         replica.set("files").add(Path.of("a", "b"));
-        // end
         assertEquals(Set.of(Path.of("a", "b")), replica.set("files").snapshot());
     }
 }
