@@ -18,15 +18,13 @@ import org.jspecify.annotations.Nullable;
  * earlier writes of the same update; other threads see them when the update is complete.
  *
  * <p>A transaction changes copies of the objects. Most types share their content with the copy. Operation-based objects, Yjs documents,
- * sketches and your own types without dots cannot: their first transaction costs their whole size. If such an
- * object is large, the replica keeps the copy for later transactions, which then cost what they change. Meanwhile the object takes twice
- * the memory, and each change outside a transaction is applied twice. The copy is dropped by a transaction that fails after it has changed
- * the object, by a compaction, after many changes without a transaction, and when memory is short.
+ * sketches and your own types without dots cannot: their first transaction costs their whole size. If such an object has a state of 512 bytes or
+ * more, the replica keeps the copy for later transactions, which then cost what they change. Meanwhile the object takes twice the memory,
+ * and each change outside a transaction is applied twice. The copy is dropped by a transaction that fails after it has changed the object,
+ * by {@code compact(versions)} and every 256th automatic compaction, after many changes without a transaction, and when memory is short.
  *
  * <p>A transaction belongs to the thread that makes the update, and ends with it: its handles throw afterwards. Another thread that uses
  * one waits for the end of the update, and then gets an exception.
- *
- * <p>Large means a state of 512 bytes or more. Of the automatic compactions, only every 256th drops the copy.
  */
 public final class Transaction implements ReplicaObjects {
 

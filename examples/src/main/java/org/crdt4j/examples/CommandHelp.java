@@ -17,6 +17,52 @@ final class CommandHelp {
           --out DIR         directory for the results: the tables, report.html, and the files of each site in sites/
         """;
 
+    private static final String FILES = """
+
+        The input is UTF-8, or UTF-16 with a byte-order mark. Fields are separated by commas, semicolons or tabs; a first line such as
+        sep=; and decimal commas are accepted. Other columns are ignored. A bad or ambiguous value is refused with its line number.
+        The tables are copied from sites/ only if all sites agree. Text that a spreadsheet would execute gets a leading apostrophe.
+        Exit codes: 0 success; 1 the results differ, or a process failed; 2 wrong usage or an unusable file.
+        """;
+
+    private static final String WAREHOUSE = """
+          --no-oversell     a region sells only units it has rights for, so no stock falls below zero
+          --reservations    sales are reservations; a reservation that cannot be met gets a compensation
+
+        stock_delta is in units, and negative for a sale. The opening stock is computed from the file. Tables:
+          stock.csv         sku,stock_delta
+          region_pn.csv     sku,region,p_units_in,n_units_out; region is the country of the customer
+          oversell.csv      sku,opening_stock,final_stock,lowest_stock,correction_needed
+        With --no-oversell, oversell.csv for the accepted sales, and:
+          refusals.csv      sku,refused_sales,refused_units,transfers
+        With --reservations:
+          sales.csv         sku,opening_stock,final_stock,served,refused,compensated,compensated_units
+          compensations.csv compensation,units
+          refused.csv       sku,sale; sale is the number of the movement, which is never served later
+        """;
+
+    private static final String FEED = """
+
+        References to posts that are not in the file are ignored. Tables:
+          posts.csv         pos,post,epoch_s,author: every post once, by time, and by name within a second
+          causal.csv        pos,post,epoch_s: always the earliest post whose refs have been listed
+        """;
+
+    private static final String PAYMENTS = """
+          --generate SEED   generate the events as payments.csv instead of reading a file
+          --cases N         number of payments to generate (default: 2000)
+
+        event numbers the events of a case from 1, without gaps. action is submit (role checkout), or confirm or reject (roles risk,
+        ledger and bank). Each submit begins a round, in which the first answer of a role counts. Table:
+          status.csv        case,status,confirmations,rounds,times_paid; confirmations of the paid round, or else of the last
+        """;
+
+    private static final String RIDE = """
+
+        epoch_s is in seconds since 1970; lat and lon are in degrees, such as 30.2691. Table:
+          last.csv          vehicle,last_epoch_s,lat,lon: the newest position of each vehicle
+        """;
+
     private static final String NODE = """
           --listen HOST:PORT       address to listen on (default: 127.0.0.1 and any free port)
           --seeds HOST:PORT,...    some nodes of the cluster to connect to first
@@ -52,17 +98,17 @@ final class CommandHelp {
             Map.entry(
                     "run warehouse",
                     RESULTS.formatted("sku, region (country of the customer), stock_delta, ts (2010-12-01T08:26:00)")
-                            + """
-                              --no-oversell     a region sells only units it has rights for, so no stock falls below zero
-                              --reservations    sales are reservations; a reservation that cannot be met gets a compensation
-                            """),
+                            + WAREHOUSE
+                            + FILES),
             Map.entry(
-                    "run feed", RESULTS.formatted("group, post, author, epoch_s, refs (posts it replies to, as a|b)")),
-            Map.entry("run payments", RESULTS.formatted("case, event, epoch_ms, action, role, amount_cents") + """
-                  --generate SEED   generate the events instead of reading a file
-                  --cases N         number of payments to generate (default: 2000)
-                """),
-            Map.entry("run ride", RESULTS.formatted("vehicle, epoch_s, lat, lon, trip")),
+                    "run feed",
+                    RESULTS.formatted("group, post, author, epoch_s, refs (posts it replies to, as a|b)")
+                            + FEED
+                            + FILES),
+            Map.entry(
+                    "run payments",
+                    RESULTS.formatted("case, event, epoch_ms, action, role, amount_cents") + PAYMENTS + FILES),
+            Map.entry("run ride", RESULTS.formatted("vehicle, epoch_s, lat, lon, trip") + RIDE + FILES),
             Map.entry("conformance", """
                   DIR               directory with the .json files to run
                 """),
@@ -71,7 +117,10 @@ final class CommandHelp {
                   --dir DIR                directory for the data; without it nothing is stored
                 """ + NODE + """
                   --inspect PORT           serve a page about the cluster on this port, for this machine only
-                Type help in the shell to list its commands.
+                Type help in the shell to list its commands. Control characters in names and values are shown as escapes.
+                Input that is not a terminal is a script, which ends at its first error with exit code 1:
+                  printf 'await-peers 1\\nawait stock 5\\nget tags\\n' | crdt node --name us --seeds 127.0.0.1:4711
+                The node leaves the cluster when its input ends, or with --serve on SIGTERM or Ctrl-C (exit code 143 after SIGTERM).
                 """),
             Map.entry("inspect", """
                   --port PORT              port of the page on this machine (default: 8274)

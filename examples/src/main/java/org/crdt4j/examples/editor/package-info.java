@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A text that several people edit in their browsers, each on a different node. */
+/**
+ * A text that several people edit in their browsers, each on a different node.
+ *
+ * <p>Only browsers on the same machine can open the pages.
+ */
 @NullMarked
 package org.crdt4j.examples.editor;
 

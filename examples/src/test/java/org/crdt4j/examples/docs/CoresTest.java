@@ -31,6 +31,6 @@ final class CoresTest {
             assertTrue(lines < MAX_LINES, () -> core + " has " + lines + " lines");
         }
         assertEquals(
-                5, page.links().stream().filter(link -> link.startsWith("#")).count(), "one line a system");
+                6, page.links().stream().filter(link -> link.startsWith("#")).count(), "one line a system");
     }
 }

@@ -141,12 +141,10 @@ final class OfflineAppsTest {
         Space news = ann.space("news");
         news.<String>set("items").add("free beer");
         until(() -> news.sync().status().state() == SyncStatus.State.REFUSED);
-        // snippet: offline-reset
         if (news.sync().status().state() == SyncStatus.State.REFUSED) {
             ReplicaObjects before = news.sync().reset();
             show.accept(before.set("items").elements());
         }
-        // end
         assertTrue(screen.contains(Set.of("free beer")));
         assertEquals(Set.of(), news.set("items").elements());
 

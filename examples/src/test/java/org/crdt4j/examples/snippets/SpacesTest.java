@@ -49,11 +49,9 @@ final class SpacesTest {
             // snippet: spaces-confirm
             ann.confirm(() -> ann.counter("orders").increment()).get(30, TimeUnit.SECONDS);
             // end
-            // snippet: spaces-token
             String token = ann.readToken().toText(); // in the response
 
             boolean seen = elsewhere.space("user/ann").await(ReadToken.parse(token), Duration.ofSeconds(1));
-            // end
             assertTrue(seen);
             assertEquals(1, elsewhere.space("user/ann").counter("orders").value());
         }
