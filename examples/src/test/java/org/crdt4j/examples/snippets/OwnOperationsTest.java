@@ -4,7 +4,6 @@ package org.crdt4j.examples.snippets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,31 +42,6 @@ final class OwnOperationsTest {
         }
     }
     // end
-
-    static class VetoList extends WishList {
-        @Override
-        public Set<String> value(List<Wish> kept) {
-            Set<String> wanted = new HashSet<>();
-            kept.stream().filter(Wish::wanted).map(Wish::thing).forEach(wanted::add);
-            kept.stream().filter(wish -> !wish.wanted()).map(Wish::thing).forEach(wanted::remove);
-            return Set.copyOf(wanted);
-        }
-
-        @Override
-        public boolean redundantOnArrival(Wish wish) {
-            return false; // a veto must be there when concurrent wishes come
-        }
-
-        @Override
-        public boolean redundantWhenStable(Wish wish) {
-            return !wish.wanted(); // and when none can come any more, it can go ...
-        }
-
-        @Override
-        public boolean hides(Wish veto, Wish other) {
-            return other.wanted() && other.thing().equals(veto.thing()); // ... with those that it beat
-        }
-    }
 
     @Test
     void wishList_keepsWhatSomebodyWants() throws Throwable {
