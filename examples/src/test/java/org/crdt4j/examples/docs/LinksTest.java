@@ -12,13 +12,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The targets of links within the repository exist. */
+/** The targets of links within the repository exist, and pages for users do not send them to tests or to the design. */
 final class LinksTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+    private static final Pattern FOR_USERS =
+            Pattern.compile("README\\.md|docs/(tutorial\\.md|(guide|operate|integrations|reference)/.*)");
+    private static final String DESIGN = "/docs/internals/design";
+
+    /* Allows annotations such as @SpringBootTest, and links to the source of an example. */
+    private static final Pattern TEST_CLASS = Pattern.compile("(?<![@/\\w])[A-Z]\\w*Test\\b");
 
     @TempDir
     private Path directory;
@@ -50,6 +57,43 @@ final class LinksTest {
                         "docs/page.md: ../there.md has no heading gone",
                         "docs/page.md: ../../secret.md is not in the repository"),
                 complaints(directory, MarkdownPage.all(directory)));
+    }
+
+    @Test
+    void pagesForUsers_nameNoTestAndLinkToNoDesign() throws IOException {
+        assertEquals(List.of(), internalsShownToUsers(REPOSITORY));
+    }
+
+    @Test
+    void internalsOnPagesForUsers_areCaught() throws IOException {
+        String text = """
+            [why](../internals/design/types.md) and `SetTest`, but not
+            [how](../internals/gossip.md), [an example](../../EditorTest.java) or `@SpringBootTest`
+            """;
+        for (String folder : List.of("guide", "internals")) {
+            Path pages = Files.createDirectories(directory.resolve("docs").resolve(folder));
+            Files.writeString(pages.resolve("page.md"), text);
+        }
+        assertEquals(
+                List.of("docs/guide/page.md links to ../internals/design/types.md", "docs/guide/page.md names SetTest"),
+                internalsShownToUsers(directory));
+    }
+
+    private static List<String> internalsShownToUsers(Path repository) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (MarkdownPage page : MarkdownPage.all(repository)) {
+            if (FOR_USERS.matcher(page.name()).matches()) {
+                URI place = URI.create("/" + page.name());
+                page.links().stream()
+                        .filter(link -> place.resolve(link).toString().startsWith(DESIGN))
+                        .forEach(link -> found.add(page.name() + " links to " + link));
+                TEST_CLASS
+                        .matcher(Files.readString(repository.resolve(page.name())))
+                        .results()
+                        .forEach(name -> found.add(page.name() + " names " + name.group()));
+            }
+        }
+        return found;
     }
 
     private static List<String> complaints(Path repository, List<MarkdownPage> pages) {
