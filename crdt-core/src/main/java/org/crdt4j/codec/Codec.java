@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Input</b> may be malicious. Invalid messages are refused with a {@link CorruptDataException}, and messages beyond the {@link
  * Limits} with a {@link org.crdt4j.error.LimitExceededException}, before memory is allocated for them. A valid value of a class, constant
  * or kind that is unknown here is refused with an {@link IncompatibleTypeException}, whose message says what to do. Decoding never looks up
- * anything by name, and never loads a class because of a message.
+ * anything by name, and never loads a class because of a message. It allocates at most 400 bytes for each item, and 4 for each byte of the
+ * expanded message. A value inside {@code maxDepth} others is still accepted, {@code maxValueBytes} also bounds the scale of a decimal, and
+ * encoding observes the same limits. Another type name, a class with other components or fields, and a value that its constructor refuses
+ * are incompatible too. The codec does not know which registered classes an object should contain, so a peer can store any of them.
  *
  * <p>Immutable and thread-safe.
  */
