@@ -19,6 +19,7 @@ enum PagePart {
     LIBRARIES(Section.WORKLOADS),
     CACHE(Section.CACHE),
     SPACES(Section.SPACES),
+    CLIENTS(Section.CLIENTS),
     EDITORS(Section.EDITORS);
 
     private static final int OBJECT_COUNT = 100_000;
@@ -65,6 +66,7 @@ enum PagePart {
                         Probe.storage(OBJECT_COUNT).briefly(13));
             case NODES -> List.of(Probe.PAIRS.briefly(15), Probe.CLUSTERS.briefly(40));
             case LIBRARIES -> List.of(Probe.SIZES.briefly(4));
+            case CLIENTS -> List.of(Probe.CLIENTS);
             case EDITORS -> List.of(Probe.EDITORS);
             case SPACES ->
                 List.of(
