@@ -11,12 +11,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.crdt4j.yjs.endpoint.YRequest;
@@ -72,7 +74,8 @@ final class AccessHook implements Function<YRequest, YGrant> {
         }
         request.handshake()
                 .header("Cookie")
-                .filter(cookies -> passesCookies && HEADER.matcher(cookies).matches())
+                .map(AccessHook::printableCookies)
+                .filter(cookies -> passesCookies && !cookies.isEmpty())
                 .ifPresent(cookies -> question.header("Cookie", cookies));
         HttpResponse<String> answer = send(question.build());
         if (REFUSALS.contains(answer.statusCode())) {
@@ -82,6 +85,14 @@ final class AccessHook implements Function<YRequest, YGrant> {
             throw new IllegalStateException("the URL of --access answers with status " + answer.statusCode());
         }
         return grant(answer.body());
+    }
+
+    /* One cookie that cannot be sent, such as a name with an accent, must not cost the user the session. */
+    private static String printableCookies(String cookies) {
+        return Arrays.stream(cookies.split(";", -1))
+                .filter(cookie -> HEADER.matcher(cookie).matches())
+                .collect(Collectors.joining(";"))
+                .strip();
     }
 
     /* The timeout of a request would not cover its body. */

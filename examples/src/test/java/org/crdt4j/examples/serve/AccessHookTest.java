@@ -72,6 +72,16 @@ final class AccessHookTest {
     }
 
     @Test
+    void cookieThatCannotBeSent_costsOnlyItself() {
+        status = 200;
+        body = WRITE;
+        Handshake handshake = Handshake.of("/", Map.of("Cookie", "city=Málaga; session=1; theme=dark"), null);
+        assertEquals(
+                "WRITE as ann", hook.apply(YRequest.of("notes", "", handshake)).toString());
+        assertEquals(List.of("/access?document=notes null session=1; theme=dark"), asked);
+    }
+
+    @Test
     void refusals() {
         assertEquals("NONE", ask("two\r\nlines", 200, WRITE));
         assertEquals("NONE", ask("t", 403, WRITE));
