@@ -47,6 +47,10 @@ final class EditorSocket implements SocketSession {
 
     @Override
     public void receive(byte[] message) {
+        if (!isReady(connection) && editors.strangers.contains(this)) { // it could fill the heap with refusals
+            connection.close(YSession.RECONNECT, "the refusals are not read");
+            return;
+        }
         try {
             if (single == null && shared == null) {
                 begin(new ByteInput(message).octet());

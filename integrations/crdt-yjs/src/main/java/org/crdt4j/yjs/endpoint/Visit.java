@@ -114,6 +114,7 @@ final class Visit {
     }
 
     void receive(long kind, ByteInput in) {
+        endIfExpired(editors.rooms.nanoTime.getAsLong()); // the timer may be late
         YSession present = session;
         if (present == null || isClosed) {
             return;
@@ -128,15 +129,18 @@ final class Visit {
 
     /** Asks for a new token shortly before the grant ends, and ends the visit with it. */
     void tick(long now) {
+        endIfExpired(now);
         Term present = term;
-        if (present == null || now - present.noticeAt < 0) {
-            return;
-        }
-        if (now - present.endsAt >= 0) {
-            end(YSession.RECONNECT, "the access has expired");
-        } else if (!present.equals(noticed)) {
+        if (present != null && !isClosed && now - present.noticeAt >= 0 && !present.equals(noticed)) {
             noticed = present;
             channel.askForToken();
+        }
+    }
+
+    private void endIfExpired(long now) {
+        Term present = term;
+        if (present != null && now - present.endsAt >= 0) {
+            end(YSession.RECONNECT, "the access has expired");
         }
     }
 

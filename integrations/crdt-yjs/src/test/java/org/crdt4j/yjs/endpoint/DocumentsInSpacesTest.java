@@ -262,6 +262,32 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    void grantThatHasEnded_acceptsNoEdit_althoughTheTimerIsLate() {
+        YEditors editors = start(YEditors.builder(first.spaces())
+                .access(request -> YGrant.write("ann").validFor(Duration.ofMinutes(5))));
+        Page ann = open(editors, "ann");
+        now.addAndGet(Duration.ofMinutes(5).toNanos());
+        ann.type("late");
+        assertEquals(YSession.RECONNECT, ann.closeCode);
+        assertEquals("", text(editors));
+    }
+
+    @Test
+    void strangerWhoReadsNoRefusals_isDisconnected_butNoSlowUser() {
+        YEditors editors = start(YEditors.builder(first.spaces())
+                .access(request -> request.token().equals("ann") ? YGrant.write("ann") : YGrant.none()));
+        Page ann = open(editors, "ann");
+        Page stranger = new Page(editors, "notes", "wrong");
+        assertEquals(0, stranger.closeCode);
+        for (Page page : List.of(ann, stranger)) {
+            page.queuedBytes = 1 << 20;
+            page.sendToken();
+        }
+        assertEquals(0, ann.closeCode);
+        assertEquals(YSession.RECONNECT, stranger.closeCode);
+    }
+
+    @Test
     void fullDocument_takesTheRefusedEdits_whenThereIsRoomAgain() {
         YEditors.Builder builder = YEditors.builder(first.spaces())
                 .access(request -> YGrant.write(request.token()))

@@ -27,6 +27,7 @@ final class Page implements SocketConnection {
     int unsynced;
     boolean isSynced;
     volatile int closeCode;
+    volatile long queuedBytes;
 
     private final String name;
     private YEditors editors;
@@ -62,7 +63,7 @@ final class Page implements SocketConnection {
         session.closed();
     }
 
-    private void sendToken() {
+    void sendToken() {
         session.receive(message(Messages.AUTHENTICATION).octet(0).string(token).toBytes());
     }
 
@@ -145,7 +146,7 @@ final class Page implements SocketConnection {
 
     @Override
     public long queuedBytes() {
-        return 0;
+        return queuedBytes;
     }
 
     @Override
