@@ -27,6 +27,7 @@ public final class Stability {
     private final Predicate<ReplicaId> leftOut;
     private final HybridTimestamp watermark;
     private final boolean hasOwnTimes;
+    private final boolean isRenumbered;
     private final Releases releases;
     private final Sweep sweep;
 
@@ -42,6 +43,7 @@ public final class Stability {
             Predicate<ReplicaId> leftOut,
             HybridTimestamp watermark,
             boolean hasOwnTimes,
+            boolean isRenumbered,
             Releases releases,
             Sweep sweep) {
         this.seenByAll = Objects.requireNonNull(seenByAll, "seenByAll");
@@ -49,6 +51,7 @@ public final class Stability {
         this.leftOut = Objects.requireNonNull(leftOut, "isLeftOut");
         this.watermark = watermark;
         this.hasOwnTimes = hasOwnTimes;
+        this.isRenumbered = isRenumbered;
         this.releases = releases;
         this.sweep = sweep;
     }
@@ -61,7 +64,14 @@ public final class Stability {
     /** Returns the stability of a cluster in which some replicas are left out. */
     public static Stability of(VersionVector seenByAll, VersionVector seenByActive, Predicate<ReplicaId> isLeftOut) {
         return new Stability(
-                seenByAll, seenByActive, isLeftOut, HybridTimestamp.ZERO, false, Releases.UNKNOWN, Sweep.whole());
+                seenByAll,
+                seenByActive,
+                isLeftOut,
+                HybridTimestamp.ZERO,
+                false,
+                false,
+                Releases.UNKNOWN,
+                Sweep.whole());
     }
 
     /** Returns the events that every known replica has. What they made before they had them has arrived here. */
@@ -86,7 +96,8 @@ public final class Stability {
 
     /** Returns the same for a cluster without replicas of 0.1.0 and 0.2.0. */
     public Stability ofCurrentReplicas() {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, Releases.CURRENT, sweep);
+        return new Stability(
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.CURRENT, sweep);
     }
 
     /** Returns whether a replica of 0.1.0 or 0.2.0 is known to take part. */
@@ -96,22 +107,30 @@ public final class Stability {
 
     /** Returns the same for a cluster with such a replica. */
     public Stability withOlderReplicas() {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, Releases.MIXED, sweep);
+        return new Stability(
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.MIXED, sweep);
     }
 
     /** Returns the same for an object that takes writes with times of their own, none of them before the watermark. */
     public Stability withWatermark(HybridTimestamp time) {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark.max(time), true, releases, sweep);
+        return new Stability(
+                seenByAll, seenByActive, leftOut, watermark.max(time), true, isRenumbered, releases, sweep);
     }
 
     /** Returns the same for an object that numbers its events itself. Events of a log, with their own times, may reach it. */
     public Stability renumbered(VersionVector ofAll, VersionVector ofActive) {
-        return new Stability(ofAll, ofActive, leftOut, watermark, true, releases, sweep);
+        return new Stability(ofAll, ofActive, leftOut, watermark, true, true, releases, sweep);
+    }
+
+    /** Returns whether this is for an operation-based object of a replica, see {@link #renumbered}. */
+    public boolean isRenumbered() {
+        return isRenumbered;
     }
 
     /** Returns the same for one object, which is compacted in portions. */
     public Stability in(Sweep progress) {
-        return new Stability(seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, releases, progress);
+        return new Stability(
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, releases, progress);
     }
 
     /** Returns the time before which the application writes nothing any more. */

@@ -240,7 +240,11 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
             return;
         } else if (stability.isFinal() && !seenByAll.isEmpty()) {
             isCompacted = true;
-            object.compact(seenByAll);
+            if (!(object
+                    instanceof
+                    SequenceOperations<?, ?>)) { // the call below compacts them, unless they have few tombstones
+                object.compact(seenByAll);
+            }
         }
         object.compact(stability.renumbered(seenByAll, stableOperations));
     }

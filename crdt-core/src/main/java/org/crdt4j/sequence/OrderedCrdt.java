@@ -232,7 +232,8 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     @Override
     protected final SequenceStore compact(SequenceStore present, Stability stability, Owner editor) {
         if (!isMended()) {
-            return stability.isFinal() ? compact(present, stability.seenByAll(), editor) : present;
+            boolean waits = !stability.isFinal() || (stability.isRenumbered() && Tombstones.areFew(present.order()));
+            return waits ? present : compact(present, stability.seenByAll(), editor);
         }
         return present.compacted(replicaContext(), stability.seenByActive(), stability, CausalContext::empty);
     }

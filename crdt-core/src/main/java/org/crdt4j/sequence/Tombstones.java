@@ -105,6 +105,18 @@ final class Tombstones {
         return hasDropped || count >= RECENT / 2;
     }
 
+    /** Returns whether the removed runs are so few that they are worth keeping for a replica that is slightly behind. */
+    static boolean areFew(Order order) {
+        int count = 0;
+        for (int at = 0; at < order.leaves() && count <= RECENT; at++) {
+            Leaf leaf = order.leaf(at);
+            for (int run = 0; run < leaf.size(); run++) {
+                count += leaf.isRemoved(run) ? 1 : 0;
+            }
+        }
+        return count <= RECENT;
+    }
+
     /** Makes the next compaction look at all elements. */
     synchronized void invalidate() {
         runs = 0;

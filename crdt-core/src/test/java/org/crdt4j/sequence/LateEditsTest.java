@@ -13,6 +13,7 @@ import java.util.Map;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.Passage;
 import org.crdt4j.crdt.Stability;
+import org.crdt4j.op.OpText;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedRichText;
@@ -130,6 +131,40 @@ class LateEditsTest {
         exchange();
 
         assertEquals("Hello big, at", inOffice.toString());
+    }
+
+    @Test
+    void operationBasedText_typedBesideRecentlyDeletedText_staysInPlace() {
+        var here = office.operations("note", OpText.type());
+        var there = ship.operations("note", OpText.type());
+        here.update(text -> text.insert(0, "Hello big world"));
+        exchange();
+        there.update(text -> text.insert(15, ", at sea"));
+        here.update(text -> text.delete(9, 15));
+        assertTrue(office.compact(List.of(office.version())));
+        assertTrue(office.compact(List.of(office.version())));
+
+        exchange();
+
+        assertEquals("Hello big, at sea", here.read(OpText::value));
+        assertEquals("Hello big, at sea", there.read(OpText::value));
+    }
+
+    @Test
+    void operationBasedText_dropsManyTombstones() {
+        var note = office.operations("note", OpText.type());
+        note.update(text -> text.insert(0, "ab"));
+        for (int round = 0; round < 8 * Tombstones.RECENT; round++) {
+            note.update(text -> text.insert(1, "-"));
+            note.update(text -> text.insert(1, "+"));
+            note.update(text -> text.delete(1, 3));
+        }
+        long before = office.explain("note").orElseThrow().bytes();
+
+        assertTrue(office.compact(List.of(office.version())));
+
+        long after = office.explain("note").orElseThrow().bytes();
+        assertTrue(after < before / 2, after + " of " + before + " bytes");
     }
 
     @Test
