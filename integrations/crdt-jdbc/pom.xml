@@ -33,6 +33,13 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-spaces</artifactId>
     </dependency>
+    <!-- Only to compile: NullAway reads the annotations of PostgreSQL's driver. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>3.55.1</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
