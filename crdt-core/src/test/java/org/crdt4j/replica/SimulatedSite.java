@@ -40,6 +40,7 @@ final class SimulatedSite {
     private boolean isAmongBackups;
     private final Set<ReplicaId> identities = new HashSet<>();
     private Replica replica;
+    private VersionVector openedAt;
     Set<String> missingTypes = Set.of();
     boolean isMixed;
     private VersionVector version = VersionVector.empty();
@@ -112,6 +113,7 @@ final class SimulatedSite {
                 .rules(rules())
                 .open();
         opened.onPush(pushes);
+        openedAt = opened.version(); // compact() may make events
         if (plan.compactsByItself()) {
             opened.compact();
         }
@@ -205,9 +207,9 @@ final class SimulatedSite {
         ReplicaId id = replica.id();
         close();
         replica = open(id);
-        if (!replica.id().equals(id) || !replica.version().equals(before)) {
+        if (!replica.id().equals(id) || !openedAt.equals(before)) {
             throw new IllegalStateException(
-                    id + " was at " + before + ", and came back as " + replica.id() + " at " + replica.version());
+                    id + " was at " + before + ", and came back as " + replica.id() + " at " + openedAt);
         }
     }
 

@@ -198,6 +198,9 @@ public final class Compactor {
     }
 
     private boolean begin() {
+        if (!watermarks.areReadable()) {
+            return false; // what they protect is unknown
+        }
         watermarks.publish();
         watermarks.forgetDropped();
         return passes.start(census.horizon());

@@ -57,6 +57,12 @@ final class Watermarks {
         this.marks = new InternalSet<>(state.objects(), OBJECT, Mark::parse);
     }
 
+    /** Returns false while their object is kept as it came, because this replica cannot decode it. */
+    boolean areReadable() {
+        ObjectEntry<?, ?, ?> entry = state.objects().get(OBJECT);
+        return entry == null || entry.isReadable();
+    }
+
     /** Raises the watermark of a prefix. */
     void raise(String prefix, long millis) {
         List<Mark> before =
@@ -68,7 +74,7 @@ final class Watermarks {
 
     /** Tells the other replicas of the objects that have had their first write with its own time here. */
     void publish() {
-        if (state.takeOwnTimes()) {
+        if (areReadable() && state.takeOwnTimes()) {
             List<Mark> added = state.history().index().since(publishedAt).stream()
                     .filter(ObjectEntry::takeOwnTimes)
                     .map(entry -> new Mark(entry.name(), OF_OBJECT))
