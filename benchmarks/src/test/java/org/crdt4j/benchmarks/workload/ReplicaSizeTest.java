@@ -23,7 +23,8 @@ import org.openjdk.jol.vm.VM;
 @Tag("slow")
 final class ReplicaSizeTest {
 
-    private static final int COPIES = 50;
+    /* What replicas share includes class loaders and their caches, which change by some 200 kB between two walks. */
+    private static final int TOTAL_BYTES = 12_000_000;
 
     @BeforeAll
     static void needsCompressedReferences() {
@@ -35,10 +36,11 @@ final class ReplicaSizeTest {
 
     /* what all replicas share does not count */
     private static void assertAtMost(long bytes, Supplier<Replica> replicas) {
-        Object[] all = Stream.generate(replicas).limit(COPIES + 1).toArray();
+        long copies = TOTAL_BYTES / bytes;
+        Object[] all = Stream.generate(replicas).limit(copies + 1).toArray();
         long each = (GraphLayout.parseInstance(all).totalSize()
                         - GraphLayout.parseInstance(all[0]).totalSize())
-                / COPIES;
+                / copies;
         assertTrue(each <= bytes, each + " bytes instead of at most " + bytes);
     }
 
