@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.HybridTimestamp;
@@ -21,6 +22,7 @@ import org.crdt4j.testkit.History;
 import org.crdt4j.testkit.Laws;
 import org.crdt4j.testkit.Specification;
 import org.crdt4j.testkit.Subject;
+import org.junit.jupiter.api.Test;
 
 /**
  * The laws of {@link MovableList}: an item is there as long as a write of it is that no other write or removal had seen; its value is the one set last in
@@ -133,19 +135,20 @@ public final class MovableListLawsTest {
         private Effect effect(Event<Op> event, History<Op> history) {
             Effect known = effects.get(event);
             if (known == null) {
-                known = effect(event, writes(history.past(event)));
+                History<Op> past = history.past(event);
+                known = effect(event, writes(past), past);
                 effects.put(event, known);
             }
             return known;
         }
 
-        private Effect effect(Event<Op> event, Map<Event<Op>, List<Event<Op>>> writes) {
+        private Effect effect(Event<Op> event, Map<Event<Op>, List<Event<Op>>> writes, History<Op> past) {
             Op op = event.operation();
             List<Shown> seen = shown(writes);
             int index = Math.min(op.index, seen.size() - 1);
             int to = Math.min(op.to, seen.size() - 1);
             if (op.kind == Kind.ADD) {
-                Position place = placeAt(Math.min(op.index, seen.size()), seen, event);
+                Position place = placeAt(Math.min(op.index, seen.size()), seen, event, past);
                 return new Effect(Set.of(), new Shown(event, op.value, event.time(), place, event.time()));
             } else if (seen.isEmpty() || op.kind == Kind.CLEAR) {
                 Set<Event<Op>> all = new HashSet<>();
@@ -159,24 +162,36 @@ public final class MovableListLawsTest {
             return switch (op.kind) {
                 case SET -> new Effect(ended, new Shown(old.item, op.value, event.time(), old.place, old.moved));
                 case MOVE -> {
-                    Position place = placeAt(index < to ? to + 1 : to, seen, event);
+                    Position place = placeAt(index < to ? to + 1 : to, seen, event, past);
                     yield new Effect(ended, new Shown(old.item, old.value, old.set, place, event.time()));
                 }
                 default -> new Effect(ended, null);
             };
         }
 
-        private static Position placeAt(int index, List<Shown> seen, Event<Op> event) {
+        private static Position placeAt(int index, List<Shown> seen, Event<Op> event, History<Op> past) {
+            Dot dot = event.dots().get(0);
+            long previous = past.events().stream()
+                    .flatMap(earlier -> earlier.dots().stream())
+                    .filter(earlier -> earlier.replica().equals(dot.replica()))
+                    .mapToLong(Dot::counter)
+                    .max()
+                    .orElse(0);
             return Position.between(
                     index == 0 ? null : seen.get(index - 1).place,
                     index == seen.size() ? null : seen.get(index).place,
-                    event.dots().get(0),
-                    event.dots().get(0).counter() - 1);
+                    dot,
+                    previous);
         }
     }
 
     @Property
     void laws(@ForAll long seed) {
         Laws.of(subject()).check(seed);
+    }
+
+    @Test
+    void laws_whereAnItemIsAtTheEdgeOfARow() {
+        Laws.of(subject()).check(-8456573288047269889L);
     }
 }
