@@ -104,10 +104,11 @@ final class PostgresFaultsTest {
         losesAnswers.set(true);
         Future<Head> inDoubt = inBackground(() -> write(lease, "s", "a"));
         await("the commit arrives", () -> !changes(witness, "s").isEmpty());
-        proxy.heal();
+        proxy.reset(); // while it is cut: others can see a commit before its answer is sent
         assertInstanceOf(
                 StoreException.class,
                 assertThrows(ExecutionException.class, inDoubt::get).getCause());
+        proxy.heal();
 
         assertEquals(2, write(lease, "s", "a").position());
         assertEquals(List.of("a", "a"), changes(witness, "s"));
