@@ -349,7 +349,7 @@ final class DocumentsInSpacesTest {
         ann.saved();
         assertEquals(
                 15,
-                open(editors(processes.start()), "bob")
+                open(editors(processes.start(SpacesBuilder::keepHistory)), "bob")
                         .document
                         .map("files")
                         .keys()
