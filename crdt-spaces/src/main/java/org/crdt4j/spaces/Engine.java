@@ -231,7 +231,7 @@ final class Engine {
             await(allConfirmed()); // while spaces can still be replaced, as after a failover
             monitor.ignoreFailures(); // background work is refused from now on
             cache.refuseUses();
-            cache.values().forEach(Resident::expire);
+            cache.values().forEach(Engine::expireLast);
             await(allConfirmed());
             isStored = true;
             threads.finishSnapshots(settings.patience());
@@ -240,6 +240,15 @@ final class Engine {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /* The cache refuses uses by now, so the space cannot be held. */
+    private static void expireLast(Resident resident) {
+        try {
+            resident.expire();
+        } catch (IllegalStateException unloadedMeanwhile) {
+            // Unloading has done the same.
         }
     }
 
