@@ -184,6 +184,8 @@ final class UpkeepTest {
                 ann.lastWriterWinsSet("set").remove("item " + (index - 1));
             }
         });
+        until(one.spaces().engine.snapshots::isIdle);
+        pass(Duration.ofHours(20)); // a snapshot amid the writes may have set a milestone, and these keep a distance
         snapshot(one, "ann");
         pass(Duration.ofDays(6));
         assertTrue(snapshot(one, "ann") > 3_000);
