@@ -88,8 +88,10 @@ final class AutomaticRetirementTest {
 
     @Test
     void killedPod_leavesVersionsAndMembers_butNotOneWithAStorage() throws InterruptedException {
-        GossipNode first = start(replica("first"), this::soon);
-        GossipNode second = start(replica("second"), this::soon, first);
+        /* so soon after its death, a late rumour can bring a member back to the list, until it is forgotten */
+        NodeTimers timers = LiveNodes.PATIENT.withProbe(Duration.ofMillis(25), Duration.ofSeconds(5));
+        GossipNode first = start(replica("first"), node -> soon(node).timers(timers));
+        GossipNode second = start(replica("second"), node -> soon(node).timers(timers), first);
         GossipNode stored =
                 writer(Replica.builder("stored").storage(new InMemoryStorage()).open(), this::soon, first);
         stored.close();
