@@ -87,11 +87,12 @@ final class AutomaticRetirementTest {
     }
 
     @Test
+    @Tag("slow")
     void killedPod_leavesVersionsAndMembers_butNotOneWithAStorage() throws InterruptedException {
-        /* so soon after its death, a late rumour can bring a member back to the list, until it is forgotten */
-        NodeTimers timers = LiveNodes.PATIENT.withProbe(Duration.ofMillis(25), Duration.ofSeconds(5));
-        GossipNode first = start(replica("first"), node -> soon(node).timers(timers));
-        GossipNode second = start(replica("second"), node -> soon(node).timers(timers), first);
+        /* long enough for the rumours of a death to end, since a late one would list the member again */
+        UnaryOperator<GossipNode.Builder> later = node -> node.retireAfter(Duration.ofSeconds(3));
+        GossipNode first = start(replica("first"), later);
+        GossipNode second = start(replica("second"), later, first);
         GossipNode stored =
                 writer(Replica.builder("stored").storage(new InMemoryStorage()).open(), this::soon, first);
         stored.close();
