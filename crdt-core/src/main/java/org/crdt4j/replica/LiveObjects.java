@@ -230,7 +230,10 @@ final class LiveObjects implements ObjectAccess {
         replicaLock.calling(() -> listeners.afterCalls(interest, action));
     }
 
-    /** Takes over a listener from the replica that this one replaces. It first receives the value, or the difference between the two. */
+    /**
+     * Takes over a listener from the replica that this one replaces. It first receives the value, or the difference between the two. That
+     * counts as a change from a peer, since the listener may wait for the thread that has replaced the replica.
+     */
     Subscription takeOver(
             LiveObjects before,
             Listeners.Interest interest,
@@ -238,7 +241,7 @@ final class LiveObjects implements ObjectAccess {
             Consumer<ObjectChange<Object>> listener) {
         List<ObjectImage<?, ?, ?>> known =
                 first == null ? before.replicaLock.reading(() -> before.listeners.images(interest)) : List.of();
-        return replicaLock.changing(() -> listeners.goOn(interest, known, first, listener));
+        return replicaLock.changing(() -> listeners.goOn(interest, known, first, listener), true);
     }
 
     /** Returns the states of all readable objects of the application. */

@@ -96,6 +96,25 @@ final class ReplacedReplicaTest {
         return heard;
     }
 
+    @Test
+    void theDifferenceIsNotReportedOnTheThreadThatReplacesTheReplica() {
+        Fenced objects = new Fenced();
+        Replica successor = objects.successor();
+        List<Runnable> tasks = new ArrayList<>();
+        successor.listenerCalls().forPeersBy(tasks::add);
+        objects.<String>set("items").add("lost");
+        List<Object> heard = new ArrayList<>();
+        objects.<String>set("items").onChange(change -> heard.add(change.change()));
+
+        objects.replaceBy(successor);
+        assertEquals(List.of(), heard);
+
+        objects.<String>set("items").add("next");
+        tasks.forEach(Runnable::run);
+        assertEquals(
+                List.of(new SetChange<>(Set.of(), Set.of("lost")), new SetChange<>(Set.of("next"), Set.of())), heard);
+    }
+
     private static final SetChange<String> SWAPPED = new SetChange<>(Set.of("next"), Set.of("lost"));
 
     private static ValueChange<BigInteger> count(long before, long after) {
