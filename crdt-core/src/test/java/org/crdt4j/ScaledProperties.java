@@ -8,16 +8,19 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import org.crdt4j.house.Scale;
 
-/** Applies the scale to every jqwik property. {@code META-INF/services} registers it. */
+/** Applies the scale and the seed to every jqwik property. {@code META-INF/services} registers it. */
 public final class ScaledProperties implements AroundPropertyHook {
 
     /** What a property tries in a full build if it names no number. */
     private static final int TRIES = 100;
 
+    private static final String SEED = System.getProperty("crdt4j.seed", "1");
+
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         int tries = context.attributes().tries().orElse(TRIES);
         context.attributes().setTries(Scale.of(tries));
+        context.attributes().setSeed(context.attributes().seed().orElse(SEED));
         return property.execute();
     }
 

@@ -22,7 +22,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -246,7 +245,7 @@ final class HostileClientTest {
 
     @Test
     void damagedFramesAndUploadsAreRefusedAndTheLogStaysReadable() {
-        long seed = ThreadLocalRandom.current().nextLong();
+        long seed = Long.getLong("crdt4j.seed", 1);
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 300; round++) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
@@ -24,11 +23,12 @@ import org.junit.jupiter.api.Test;
 final class RandomClientsTest {
 
     private static final int RUNS = Scale.of(20);
+    private static final long FIRST_SEED = Long.getLong("crdt4j.seed", 1);
 
     @Test
     void allEndWithTheSameContentAndExactCounts() {
         for (int run = 0; run < RUNS; run++) {
-            long seed = ThreadLocalRandom.current().nextLong();
+            long seed = FIRST_SEED + run;
             System.out.println("seed " + seed);
             try (Devices devices = new Devices()) {
                 run(devices, new SplittableRandom(seed));
