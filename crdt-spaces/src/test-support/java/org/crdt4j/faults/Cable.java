@@ -95,7 +95,7 @@ public final class Cable implements ClientNetwork {
         connections.incrementAndGet();
         Plug opened = new Plug(client);
         plug = opened;
-        opened.server = endpoint.open(Handshake.of("/", Map.of(), null), opened.toward(false));
+        opened.server.complete(endpoint.open(Handshake.of("/", Map.of(), null), opened.toward(false)));
         return CompletableFuture.completedFuture(opened.toward(true));
     }
 
@@ -115,7 +115,10 @@ public final class Cable implements ClientNetwork {
 
     private final class Plug {
         final SocketSession client;
-        volatile SocketSession server;
+
+        /* a closed endpoint hangs up before it has returned the session */
+        final CompletableFuture<SocketSession> server = new CompletableFuture<>();
+
         boolean isPulled;
 
         /* once a frame is lost, no later one may arrive */
@@ -129,7 +132,7 @@ public final class Cable implements ClientNetwork {
             delivery.execute(() -> {
                 if (!isPulled) {
                     isPulled = true;
-                    server.closed();
+                    server.join().closed();
                     client.closed();
                 }
             });
@@ -146,7 +149,7 @@ public final class Cable implements ClientNetwork {
             } else if (!isPulled && !breaks) {
                 frames.add(frame);
                 (isUp ? bytesUp : bytesDown).addAndGet(message.length);
-                (isUp ? server : client).receive(message);
+                (isUp ? server.join() : client).receive(message);
             }
         }
 
