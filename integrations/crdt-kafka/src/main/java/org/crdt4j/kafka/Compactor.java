@@ -187,16 +187,17 @@ final class Compactor implements Runnable {
         owned.forEach(each -> logs.add(new TopicPartition(layout.changes(), each)));
         Collections.shuffle(logs); // instances without a group would fence each other shard after shard
         Map<TopicPartition, Long> ends = new HashMap<>();
-        if (logs.isEmpty()
-                || !attempt(
-                        "the topic cannot be read",
-                        () -> ends.putAll(clients.reading(reader -> reader.endOffsets(logs))))) {
+        if (logs.isEmpty() || !readEnds(logs, ends)) {
             return;
         }
         for (TopicPartition log : logs) {
             int partition = log.partition();
             if (!closed && owned.contains(partition)) {
                 Progress progress = progressByPartition.computeIfAbsent(partition, this::find);
+                /* a marker that was written after the end was read looks like a truncation, so ask again */
+                if (ends.getOrDefault(log, progress.next) < progress.next && !readEnds(List.of(log), ends)) {
+                    return;
+                }
                 if (isDue(progress, ends.getOrDefault(log, progress.next) - progress.next)) {
                     write(partition, progress);
                     afterWrite.run();
@@ -205,12 +206,12 @@ final class Compactor implements Runnable {
         }
     }
 
-    private boolean attempt(String problem, Runnable task) {
+    private boolean readEnds(List<TopicPartition> logs, Map<TopicPartition, Long> ends) {
         try {
-            task.run();
+            ends.putAll(clients.reading(reader -> reader.endOffsets(logs)));
             return true;
         } catch (RuntimeException failure) {
-            logFailure("the states of " + layout.name() + " cannot be written now: " + problem, failure);
+            logFailure("the states of " + layout.name() + " cannot be written now: the topic cannot be read", failure);
             return false;
         }
     }
@@ -229,9 +230,10 @@ final class Compactor implements Runnable {
     private Progress find(int partition) {
         long now = System.nanoTime();
         try {
+            long young = firstYounger(partition, rules.interval()); // first, since newer states let changes be deleted
             Marker marker = clients.reading(reader ->
                     new LogReader(reader, layout, partition).newestMarker().marker());
-            boolean isLate = marker.isCopy() || marker.next() < firstYounger(partition, rules.interval());
+            boolean isLate = marker.isCopy() || marker.next() < young;
             return new Progress(marker.next(), now, now, isLate);
         } catch (RuntimeException failure) { // it must not hold up the other partitions
             logFailure("the states of partition " + partition + " cannot be read", failure);
