@@ -46,7 +46,8 @@ final class Topics {
     private static final String FOREVER = "-1";
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
-    private static final int RIGHTS_MILLIS = 2_000;
+    private static final int LEAST_RIGHTS_MILLIS = 2_000;
+    private static final int RIGHTS_CHECKS_IN_PATIENCE = 15;
 
     private final Admin admin;
     private final TopicLayout layout;
@@ -141,8 +142,11 @@ final class Topics {
     /* Without this right no states are written. Any other outcome, such as that the id is not in use, says nothing against it. */
     private void checkTransactions() throws InterruptedException {
         String id = layout.states() + ".0";
+        /* only a part of the patience, since brokers without a coordinator of transactions never answer */
+        long share = layout.timeout().toMillis() / RIGHTS_CHECKS_IN_PATIENCE;
+        int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(LEAST_RIGHTS_MILLIS, share));
         try {
-            get(admin.describeTransactions(List.of(id), new DescribeTransactionsOptions().timeoutMs(RIGHTS_MILLIS))
+            get(admin.describeTransactions(List.of(id), new DescribeTransactionsOptions().timeoutMs(millis))
                     .all());
         } catch (ExecutionException | TimeoutException failure) {
             if (failure.getCause() instanceof AuthorizationException refusal) {

@@ -129,7 +129,7 @@ final class SurroundingsTest {
         assertRefused("[DESCRIBE_CONFIGS] on " + name, builder());
         allow(ResourceType.TOPIC, AclOperation.DESCRIBE_CONFIGS);
         allow(ResourceType.TRANSACTIONAL_ID, AclOperation.CREATE);
-        assertRefused("the transactional id", builder());
+        assertRefused("the transactional id", builder().patience(Duration.ofMinutes(30))); // it gets only a part
         allow(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
         allow(ResourceType.GROUP, AclOperation.READ);
         try (KafkaObjects objects = builder().open()) {
