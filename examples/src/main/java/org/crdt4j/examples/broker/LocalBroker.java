@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -81,9 +82,17 @@ public final class LocalBroker implements AutoCloseable {
         server = started();
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+    /**
+     * Returns a port for a broker. A closed connection lingers on it, so the system gives it to nobody else who asks for a free one.
+     *
+     * @throws IOException if there is none
+     */
+    public static int freePort() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket door = new ServerSocket(0, 1, loopback);
+                Socket client = new Socket(loopback, door.getLocalPort())) {
+            door.accept().close(); // it lingers at the end that closes first
+            return client.getPort();
         }
     }
 

@@ -4,8 +4,6 @@ package org.crdt4j.kafka;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.crdt4j.examples.broker.LocalBroker;
 
 /** A cluster of three brokers on loopback, each a process that can be killed. It knows only the classic protocol of groups. */
 final class BrokerProcesses implements AutoCloseable {
@@ -49,19 +48,11 @@ final class BrokerProcesses implements AutoCloseable {
 
     /* those of the brokers, then those of their controllers */
     private static List<String> freeAddresses() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            while (sockets.size() < 2 * COUNT) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream()
-                    .map(socket -> "127.0.0.1:" + socket.getLocalPort())
-                    .toList();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
+        List<String> free = new ArrayList<>();
+        while (free.size() < 2 * COUNT) {
+            free.add("127.0.0.1:" + LocalBroker.freePort());
         }
+        return free;
     }
 
     private Properties settings(int broker, String log) {

@@ -98,10 +98,10 @@ final class CacheTest {
     /* returns when the application has heard of it */
     private static void evictElsewhere(String item) {
         Cache here = application.getBean(CacheManager.class).getCache("stock");
-        here.get("marker", () -> "old");
+        here.get(item, () -> "old");
+        assertNotNull(here.get(item));
         elsewhere.getCache("stock").evict(item);
-        elsewhere.getCache("stock").evict("marker");
-        Application.await(() -> here.get("marker") == null);
+        Application.await(() -> here.get(item) == null);
     }
 
     @Test

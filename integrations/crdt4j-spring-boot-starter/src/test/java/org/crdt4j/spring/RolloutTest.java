@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * The old pods are frozen while the new ones start, so these find only each other.
  */
 @Tag("slow")
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it freezes and ends the pods by POSIX signals")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class RolloutTest {
 
@@ -134,13 +135,19 @@ final class RolloutTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
+    /* A closed connection lingers on the port, so the system gives it to no other process that asks for a free one. */
+    private static int freePort() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket door = new ServerSocket(0, 1, loopback);
+                Socket client = new Socket(loopback, door.getLocalPort())) {
+            door.accept().close(); // it lingers at the end that closes first
+            return client.getPort();
+        }
+    }
+
     /* The seeds are all pods, ready or not, as with a headless service. */
     private List<Pod> startTwo() throws IOException {
-        List<String> addresses;
-        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            addresses = List.of("127.0.0.1:" + first.getLocalPort(), "127.0.0.1:" + second.getLocalPort());
-        }
+        List<String> addresses = List.of("127.0.0.1:" + freePort(), "127.0.0.1:" + freePort());
         List<String> seeds = new ArrayList<>(addresses);
         pods.forEach(pod -> seeds.add(pod.address));
         for (String address : addresses) {
@@ -149,6 +156,7 @@ final class RolloutTest {
                                     .toString(),
                             "-XX:TieredStopAtLevel=1",
                             "-XX:+UseSerialGC",
+                            "-Xlog:disable", // warnings of the JVM would be taken for answers
                             "-cp",
                             withoutOptionalJars(),
                             Shop.class.getName(),

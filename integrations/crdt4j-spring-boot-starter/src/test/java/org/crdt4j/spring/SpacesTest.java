@@ -51,7 +51,7 @@ final class SpacesTest {
         private volatile boolean isClosed;
 
         Pool(String file) {
-            super(new DriverManagerDataSource("jdbc:sqlite:" + directory.resolve(file)));
+            super(new DriverManagerDataSource("jdbc:sqlite:" + directory.resolve(file) + "?busy_timeout=120000"));
         }
 
         @Override

@@ -44,7 +44,7 @@ class Shop {
 
     @Bean
     DataSource database(@Value("${file}") String file) {
-        return new DriverManagerDataSource("jdbc:sqlite:" + file);
+        return new DriverManagerDataSource("jdbc:sqlite:" + file + "?busy_timeout=120000");
     }
 
     /** The web server creates it before the other beans. */
