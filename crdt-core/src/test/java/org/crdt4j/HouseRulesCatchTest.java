@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
 import java.util.List;
+import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.CompiledSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ final class HouseRulesCatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"SetImpl", "ReplicaManager", "DotUtil", "DotUtils", "JoinHelper", "JoinHelpers"})
     void emptyNames_areCaught(String name) {
-        assertCaught(HouseRulesTest.namesSayWhatAClassIs, "package org.crdt4j.set; class " + name + " {}");
+        assertCaught(CommonRules.namesSayWhatAClassIs, "package org.crdt4j.set; class " + name + " {}");
     }
 
     @Test
@@ -188,7 +189,7 @@ final class HouseRulesCatchTest {
 
     @Test
     void packageWithoutNullMarked_isCaught() {
-        assertCaught(HouseRulesTest.everyPackageIsNullMarked, "package org.crdt4j.sketch; class Unmarked {}");
+        assertCaught(CommonRules.everyPackageIsNullMarked, "package org.crdt4j.sketch; class Unmarked {}");
     }
 
     private static String classDoing(String statement) {

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -19,8 +20,8 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
-import org.jspecify.annotations.NullMarked;
 
 /** The rules of the core, stated once; {@link HouseRulesCatchTest} shows that each can fail. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
@@ -182,8 +183,7 @@ final class HouseRulesTest {
     static final ArchRule nobodyKnowsNetty = noClasses().should().dependOnClassesThat(Impurity.netty());
 
     @ArchTest
-    static final ArchRule namesSayWhatAClassIs =
-            noClasses().should().haveNameMatching(".*(Impl|Manager|Utils?|Helpers?)(\\$.*)?");
+    static final ArchTests common = ArchTests.in(CommonRules.class);
 
     @ArchTest
     static final ArchRule abstractBasesHaveTwoChildren = classes()
@@ -241,16 +241,6 @@ final class HouseRulesTest {
             .doNotHaveFullyQualifiedName(ROOT + ".internal.HashSeed")
             .should()
             .accessTargetWhere(Impurity.unseededRandomness());
-
-    @ArchTest
-    static final ArchRule everyPackageIsNullMarked = classes()
-            .should(new ArchCondition<>("live in a @NullMarked package") {
-                @Override
-                public void check(JavaClass type, ConditionEvents events) {
-                    boolean marked = type.getPackage().isAnnotatedWith(NullMarked.class);
-                    events.add(new SimpleConditionEvent(type, marked, type.getFullName() + " does not"));
-                }
-            });
 
     /** Reflection cannot call the final methods of a hidden superclass, and {@code List.of(one, other)} of two subclasses does not compile. */
     @ArchTest

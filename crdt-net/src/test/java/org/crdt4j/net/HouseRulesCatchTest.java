@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
 import java.util.List;
+import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.CompiledSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,12 +100,12 @@ final class HouseRulesCatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"NodeImpl", "PeerManager", "FrameUtils", "DialHelper"})
     void emptyNames_areCaught(String name) {
-        assertCaught(HouseRulesTest.namesSayWhatAClassIs, "package org.crdt4j.net.node; class " + name + " {}");
+        assertCaught(CommonRules.namesSayWhatAClassIs, "package org.crdt4j.net.node; class " + name + " {}");
     }
 
     @Test
     void packageWithoutNullMarked_isCaught() {
-        assertCaught(HouseRulesTest.everyPackageIsNullMarked, "package org.crdt4j.net.node.part; class Unmarked {}");
+        assertCaught(CommonRules.everyPackageIsNullMarked, "package org.crdt4j.net.node.part; class Unmarked {}");
     }
 
     private static String[] dependency(String from, String to) {

@@ -10,14 +10,15 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
-import org.jspecify.annotations.NullMarked;
 
 /** The architecture rules of the network module; {@link HouseRulesCatchTest} shows that each can fail. */
 @AnalyzeClasses(packages = HouseRulesTest.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
@@ -134,18 +135,7 @@ final class HouseRulesTest {
             noClasses().should().dependOnClassesThat().resideInAPackage("com.esotericsoftware..");
 
     @ArchTest
-    static final ArchRule namesSayWhatAClassIs =
-            noClasses().should().haveNameMatching(".*(Impl|Manager|Utils?|Helpers?)(\\$.*)?");
-
-    @ArchTest
-    static final ArchRule everyPackageIsNullMarked = classes()
-            .should(new ArchCondition<>("live in a @NullMarked package") {
-                @Override
-                public void check(JavaClass type, ConditionEvents events) {
-                    boolean marked = type.getPackage().isAnnotatedWith(NullMarked.class);
-                    events.add(new SimpleConditionEvent(type, marked, type.getFullName() + " does not"));
-                }
-            });
+    static final ArchTests common = ArchTests.in(CommonRules.class);
 
     /** Returns the first package below the module's root; empty for the root itself and for classes of other modules. */
     private static String partOf(JavaClass type) {

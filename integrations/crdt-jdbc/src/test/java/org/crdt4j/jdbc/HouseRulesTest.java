@@ -6,7 +6,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import org.crdt4j.house.CommonRules;
 
 /** The rules of this module. */
 @AnalyzeClasses(packages = "org.crdt4j.jdbc", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -26,4 +28,7 @@ final class HouseRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.crdt4j.spaces", "org.crdt4j.replica..", "org.crdt4j.codec..");
+
+    @ArchTest
+    static final ArchTests common = ArchTests.in(CommonRules.class);
 }
