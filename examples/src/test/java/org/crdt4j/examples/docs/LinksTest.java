@@ -39,6 +39,18 @@ final class LinksTest {
     }
 
     @Test
+    void pages_haveNoConflictMarkers() throws IOException {
+        for (MarkdownPage page : MarkdownPage.all(REPOSITORY)) {
+            assertEquals(
+                    List.of(),
+                    Files.readAllLines(REPOSITORY.resolve(page.name())).stream()
+                            .filter(line -> line.matches("[<>]{7} .*"))
+                            .toList(),
+                    page.name());
+        }
+    }
+
+    @Test
     void deadLinks_areCaught() throws IOException {
         Files.writeString(directory.resolve("there.md"), "# A heading, here\n");
         Files.createDirectory(directory.resolve("docs"));
