@@ -2,7 +2,6 @@
 package org.crdt4j.examples.editor;
 
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
@@ -40,15 +39,7 @@ public final class EditorCommand {
                 editors.urls().forEach(url -> out.println("  " + url));
                 out.println("A page with headings and lists, for the editor ProseMirror:");
                 editors.urls().forEach(url -> out.println("  " + url + "page.html"));
-                if (options.has(NodeOptions.SERVE)) {
-                    out.println("Press Ctrl-C or send SIGTERM to stop.");
-                    end.await();
-                } else {
-                    out.println("Press Ctrl-D or Ctrl-C to stop.");
-                    if (in.transferTo(OutputStream.nullOutputStream()) == 0) {
-                        err.println(NodeOptions.NO_INPUT);
-                    }
-                }
+                NodeOptions.awaitEnd(options, end, in, out, err);
                 return Job.DONE;
             }
         });

@@ -2,7 +2,6 @@
 package org.crdt4j.examples.offline;
 
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
@@ -39,15 +38,7 @@ public final class OfflineCommand {
                     FamilyPage page = new FamilyPage(family, port)) {
                 out.println("A server and two devices with shopping lists. Open this page in a browser:");
                 out.println("  " + page.url());
-                if (options.has(NodeOptions.SERVE)) {
-                    out.println("Press Ctrl-C or send SIGTERM to stop.");
-                    end.await();
-                } else {
-                    out.println("Press Ctrl-D or Ctrl-C to stop.");
-                    if (in.transferTo(OutputStream.nullOutputStream()) == 0) {
-                        err.println(NodeOptions.NO_INPUT);
-                    }
-                }
+                NodeOptions.awaitEnd(options, end, in, out, err);
                 return Job.DONE;
             }
         });

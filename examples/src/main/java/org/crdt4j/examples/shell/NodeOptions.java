@@ -2,6 +2,8 @@
 package org.crdt4j.examples.shell;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,6 +20,7 @@ import java.util.TreeSet;
 import org.crdt4j.examples.console.Cause;
 import org.crdt4j.examples.console.Job;
 import org.crdt4j.examples.console.Options;
+import org.crdt4j.examples.console.Termination;
 import org.crdt4j.examples.console.UsageException;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.storage.DurableStorage;
@@ -144,6 +147,20 @@ public final class NodeOptions {
             return address;
         } catch (IllegalArgumentException e) {
             throw new UsageException(option + ": " + e.getMessage());
+        }
+    }
+
+    /** Says how to stop a demo, and waits: for the end of the input, or with {@link #SERVE} for a signal. */
+    public static void awaitEnd(Options options, Termination end, InputStream in, PrintStream out, PrintStream err)
+            throws IOException {
+        if (options.has(SERVE)) {
+            out.println("Press Ctrl-C or send SIGTERM to stop.");
+            end.await();
+        } else {
+            out.println("Press Ctrl-D or Ctrl-C to stop.");
+            if (in.transferTo(OutputStream.nullOutputStream()) == 0) {
+                err.println(NO_INPUT);
+            }
         }
     }
 
