@@ -102,7 +102,7 @@ final class YServerTest {
         js.run("clocks = () => [ann, bob].map(each => carol.provider.awareness.meta.get(each.doc.clientID).clock)");
         js.run("before = clocks(), ann.provider.shouldConnect = false, ann.provider.ws.terminate()");
         js.run("line = bob.provider.configuration.websocketProvider, line.disconnect()");
-        js.until("carol.users() === ''");
+        js.until("carol.users() === '' && line.status === 'disconnected'"); // before that, connect() does nothing
         js.run("ann.provider.connect(), line.connect(), 0");
         js.until("carol.users() === 'Ann,Bob' && clocks().every((clock, index) => clock > before[index])");
     }

@@ -78,6 +78,24 @@ final class Messages {
         return out.toBytes();
     }
 
+    /** Returns whether an update begins with an insertion that a state vector includes. */
+    static boolean beginsWithin(byte[] update, byte[] stateVector) {
+        ByteInput in = new ByteInput(update);
+        if (in.size() == 0 || in.number() == 0) { // the clients, and the items of the first
+            return false;
+        }
+        long client = in.number();
+        long clock = in.number();
+        ByteInput clocks = new ByteInput(stateVector);
+        for (int left = clocks.size(); left > 0; left--) {
+            long other = clocks.number();
+            if (clocks.number() > clock && other == client) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Decodes a state vector. */
     static Map<Long, Integer> clocksOf(byte[] stateVector) {
         ByteInput in = new ByteInput(stateVector);

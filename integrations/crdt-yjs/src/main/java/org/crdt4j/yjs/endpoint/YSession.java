@@ -44,6 +44,7 @@ public final class YSession implements AutoCloseable {
 
     private static final int LONGEST_REASON = 110;
     private static final int LONGEST_KEYSTROKE = 1_000;
+    private static final int LONGEST_KEPT_REQUEST = 64 << 10;
 
     /* A browser with edits for which there was no room is asked again after this, and a second for each 100 KB. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -65,6 +66,9 @@ public final class YSession implements AutoCloseable {
     /* The receipts that the browser's next answer earns: that for the answer itself, and those of refused updates, which it includes. */
     private final AtomicInteger owed = new AtomicInteger();
     private volatile byte @Nullable [] lastUpdate;
+
+    /* The state vector of a Hocuspocus provider, until its answer. */
+    private volatile byte @Nullable [] countsFrom;
 
     /* Whether an update was refused for lack of room, and whether anything has changed since. */
     private volatile boolean isFull;
@@ -217,6 +221,7 @@ public final class YSession implements AutoCloseable {
         boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
         hasAsked = true;
         owed.set(1); // as the provider sets its count of unsynchronised changes
+        countsFrom = protocol == Protocol.HOCUSPOCUS && stateVector.length <= LONGEST_KEPT_REQUEST ? stateVector : null;
         outlet.defer(backlog -> {
             backlog.request = stateVector;
             backlog.asks |= protocol == Protocol.HOCUSPOCUS;
@@ -234,20 +239,23 @@ public final class YSession implements AutoCloseable {
 
     private void update(byte[] update, boolean isAnswer) {
         Editor sender = editor;
+        if (isAnswer) {
+            countsFrom = null;
+        }
         if (room.place.closeCode() != 0) {
             end(room.place.closeCode());
         } else if (sender.access != YAccess.WRITE) {
             if (isAnswer && protocol == Protocol.HOCUSPOCUS && hasNothingNew(update)) {
-                acknowledge(true);
+                acknowledge(update, true);
             } else {
-                deny(isAnswer, "this document is read-only");
+                deny(update, isAnswer, "this document is read-only");
             }
         } else if (hasRoom(update, isAnswer)) {
             lastUpdate = protocol == Protocol.HOCUSPOCUS && update.length <= LONGEST_KEYSTROKE ? update : null;
             room.place.apply(room.document, update, sender.author);
-            acknowledge(isAnswer);
+            acknowledge(update, isAnswer);
         } else {
-            deny(isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
+            deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
         }
     }
 
@@ -274,17 +282,25 @@ public final class YSession implements AutoCloseable {
         return hasRoom;
     }
 
-    /* A provider counts from its state vector on. A receipt for an earlier update would make it report a later one as stored. */
-    private void acknowledge(boolean isAnswer) {
-        if (protocol == Protocol.HOCUSPOCUS && hasAsked) {
+    /*
+     * A provider counts from its state vector on, but sends what it has queued after that. A receipt for such an update would make it report
+     * a later one as stored. An update that only deletes does not show its age.
+     */
+    private boolean isCounted(byte[] update) {
+        byte[] stateVector = countsFrom;
+        return hasAsked && (stateVector == null || !Messages.beginsWithin(update, stateVector));
+    }
+
+    private void acknowledge(byte[] update, boolean isAnswer) {
+        if (protocol == Protocol.HOCUSPOCUS && isCounted(update)) {
             int count = isAnswer ? owed.getAndSet(0) : 1;
             room.afterStoring(0, () -> outlet.sendReceipts(count));
         }
     }
 
-    private void deny(boolean isAnswer, String reason) {
+    private void deny(byte[] update, boolean isAnswer, String reason) {
         if (protocol == Protocol.HOCUSPOCUS) {
-            owed.addAndGet(isAnswer ? 0 : 1);
+            owed.addAndGet(isAnswer || !isCounted(update) ? 0 : 1);
             outlet.sendIfReady(Messages.status(false));
         } else if (!isAnswer) {
             outlet.sendIfReady(Messages.denied(reason));

@@ -171,10 +171,12 @@ final class DocumentsInSpacesTest {
 
     @Test
     void usersOfASilentProcess_disappear() {
-        Page ann = open(editors(processes.start()), "ann");
+        Running silent = processes.start();
+        Page ann = open(editors(silent), "ann");
         ann.say(7, 1, "\"Ann\"");
         Page bob = open(dublin, "bob");
         bob.until(() -> bob.present.containsKey(7L));
+        silent.line().holdBefore("signal"); // or it would answer each greeting
         bob.until(() -> now.addAndGet(SignalledPresence.BEAT_NANOS) > 0 && bob.present.isEmpty());
     }
 

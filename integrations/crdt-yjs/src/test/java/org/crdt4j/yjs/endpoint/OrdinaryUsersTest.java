@@ -119,6 +119,20 @@ final class OrdinaryUsersTest {
     }
 
     @Test
+    void editsThatWereQueuedOffline_earnNoReceiptThatALaterEditCouldTake() {
+        YEditors editors =
+                YEditors.builder(replica).access(request -> YGrant.write("ann")).build();
+        Page ann = new Page(editors, "notes", "").saved();
+        ann.leave();
+        ann.type("a");
+        ann.type("b");
+        ann.connect(editors);
+        ann.type("c");
+        assertEquals(0, ann.read().unsynced);
+        assertEquals("abc", new Page(editors, "notes", "").saved().text());
+    }
+
+    @Test
     void nodeWithoutTheDataOfItsCluster_synchronisesNobody() {
         Subscription joining = replica.succession().hasDataWhen(() -> false);
         Page ann = new Page(

@@ -30,6 +30,8 @@ final class Page implements SocketConnection {
     volatile long queuedBytes;
 
     private final String name;
+    private final List<byte[]> queued = new ArrayList<>();
+    private boolean isOffline;
     private YEditors editors;
     private SocketSession session;
 
@@ -39,7 +41,11 @@ final class Page implements SocketConnection {
         document.onChange(change -> {
             if (change.isLocal()) {
                 unsynced++;
-                sync(Messages.UPDATE, change.update());
+                if (isOffline) {
+                    queued.add(change.update());
+                } else {
+                    sync(Messages.UPDATE, change.update());
+                }
             }
         });
         connect(editors);
@@ -57,9 +63,13 @@ final class Page implements SocketConnection {
         session = to.open(Handshake.of("/", Map.of(), null), this);
         sendToken();
         sync(Messages.STATE_VECTOR, document.stateVector());
+        isOffline = false;
+        queued.forEach(update -> sync(Messages.UPDATE, update));
+        queued.clear();
     }
 
     void leave() {
+        isOffline = true;
         session.closed();
     }
 
