@@ -327,6 +327,14 @@ public final class ReplicaLog {
                 .toList();
     }
 
+    /** Returns the names of those among some objects whose types {@link #restore} does not support. */
+    public List<String> withoutWayBack(Predicate<String> names) {
+        return images(replica, names).stream()
+                .filter(image -> !Restoring.supports(image.live()))
+                .map(ObjectImage::name)
+                .toList();
+    }
+
     /**
      * Gives objects the values that they have at an earlier replica of the same log, as one event. If it throws, nothing is changed.
      *

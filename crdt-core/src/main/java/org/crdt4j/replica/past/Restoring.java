@@ -109,6 +109,14 @@ public final class Restoring {
         }
     }
 
+    /** Returns whether the type of an object has a way back. One inside it may still have none. */
+    public static boolean supports(Crdt<?, ?> object) {
+        return BY_CLASS.containsKey(object.getClass())
+                || object instanceof Restorable<?>
+                || (object instanceof OperationObject<?, ?, ?, ?> operations
+                        && operations.object() instanceof Restorable.ByOperations<?, ?>);
+    }
+
     /** Returns whether there may be something to restore. A type that restores by operations compares itself: its value may omit details. */
     public static boolean mayDiffer(Crdt<?, ?> live, Crdt<?, ?> earlier) {
         return (earlier instanceof OperationObject<?, ?, ?, ?> object

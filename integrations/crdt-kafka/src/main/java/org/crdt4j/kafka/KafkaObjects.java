@@ -214,6 +214,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      * @param target has the name of the new topics and their shards, and the same codec and types
      * @throws KafkaObjectsException if its topics have been used, or a shard cannot be read or written
      * @throws org.crdt4j.error.IncompatibleTypeException if the type of an object is not registered here
+     * @throws IllegalArgumentException if the number is the same or a multiple, but {@code together} differs
      * @throws UnsupportedOperationException if the number is no multiple, and the value of an object cannot be written anew
      */
     public void copyTo(KafkaObjectsBuilder target) {

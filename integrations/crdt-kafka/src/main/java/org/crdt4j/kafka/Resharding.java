@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,7 @@ final class Resharding {
                 .collect(Collectors.groupingBy(target.layout::partitionOf, Collectors.toSet()));
         int before = source.layout.shards();
         if (target.layout.shards() % before != 0) {
+            checkValuesSuffice(shard);
             for (Map.Entry<Integer, Set<String>> part : parts.entrySet()) {
                 copyValues(shard, part.getKey(), part.getValue());
             }
@@ -117,6 +119,21 @@ final class Resharding {
         return present.containsAll(names);
     }
 
+    /* A restore passes over what looks empty, such as a two-phase set that only remembers removals. */
+    private void checkValuesSuffice(Shard shard) {
+        Set<String> names = new TreeSet<>(ReplicaLog.of(shard.replica).withoutWayBack(shard.replica.names()::contains));
+        shard.replica.typeConflicts().forEach(conflict -> names.add(conflict.object()));
+        if (!names.isEmpty()) {
+            throw notByValue(shard, ", such as '" + names.iterator().next() + "'");
+        }
+    }
+
+    private UnsupportedOperationException notByValue(Shard shard, String example) {
+        return new UnsupportedOperationException("shard " + shard.partition
+                + " has objects whose types cannot be copied by value" + example + ": take a multiple of "
+                + source.layout.shards() + " shards");
+    }
+
     private void copyValues(Shard shard, int partition, Set<String> names)
             throws InterruptedException, ExecutionException, TimeoutException {
         Shard copy = target.shards.acquire(partition);
@@ -124,11 +141,9 @@ final class Resharding {
             ReplicaLog.of(copy.replica).restore(shard.replica, names::contains);
             copy.outbox().confirmation().get(target.layout.timeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (UnsupportedOperationException noValue) {
-            throw new UnsupportedOperationException(
-                    "shard " + shard.partition
-                            + " has objects whose types cannot be copied by value: take a multiple of "
-                            + source.layout.shards() + " shards",
-                    noValue);
+            UnsupportedOperationException refusal = notByValue(shard, "");
+            refusal.initCause(noValue);
+            throw refusal;
         } finally {
             target.shards.release(copy);
         }

@@ -19,6 +19,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.register.StageRegister;
 import org.crdt4j.register.Stages;
+import org.crdt4j.set.TwoPhaseSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +192,20 @@ final class WholeShardsTest {
                 builder(more, "b", 4).type(StageRegister.of("order", STAGES)).open()) {
             assertEquals("paid", b.stageRegister("1/stage", "order", STAGES).stage());
             assertFilled(b, 2, 2);
+        }
+    }
+
+    @Test
+    void copyToAnotherNumber_refusesWhatOnlyLooksEmpty() {
+        try (KafkaObjects a = builder(name, "a", 2).open()) {
+            a.object("x/revoked", TwoPhaseSet.<String>type()).update(set -> {
+                set.add("token");
+                set.remove("token");
+            });
+            String refusal = assertThrows(
+                            UnsupportedOperationException.class, () -> a.copyTo(builder(SharedBroker.name(), "a", 1)))
+                    .getMessage();
+            assertTrue(refusal.contains("'x/revoked': take a multiple of 2"), refusal);
         }
     }
 
