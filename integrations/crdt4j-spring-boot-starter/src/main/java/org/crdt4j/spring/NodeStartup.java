@@ -5,8 +5,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.crdt4j.net.node.GossipNode;
+import org.crdt4j.replica.CatchUp;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaStats;
 import org.springframework.beans.factory.BeanFactoryInitializer;
@@ -82,25 +84,34 @@ final class NodeStartup implements BeanFactoryPostProcessor, BeanFactoryInitiali
         }
     }
 
-    /* A peer is known to have more long before its first object arrives, since it has to encode it. */
+    /* A link may break and come back meanwhile, so only a stall ends the wait. */
     private static boolean awaitTransfer(GossipNode node) throws InterruptedException {
         List<Object> before = List.of();
         long lastProgress = System.nanoTime();
         while (true) {
-            ReplicaStats stats = node.replica().stats();
-            List<Object> progress =
-                    List.of(stats.objects(), stats.behind(), node.replica().catchUp());
+            List<Object> progress = transfer(node.replica());
             if (!progress.equals(before)) {
                 before = progress;
                 lastProgress = System.nanoTime();
             }
-            boolean isComing = !node.peers().isEmpty()
-                    && stats.behind().values().stream().anyMatch(events -> events > 0)
-                    && System.nanoTime() - lastProgress < STALL.toNanos();
+            boolean isComing = !progress.isEmpty() && System.nanoTime() - lastProgress < STALL.toNanos();
             boolean hasData = node.awaitData(STEP);
             if (hasData || !isComing) {
                 return hasData;
             }
         }
+    }
+
+    /**
+     * Returns figures that change while data arrives; none if no data is expected. A peer is known to have more long before its first object
+     * arrives, since it has to encode it. But only the peer that spoke last is known so, and that may be another empty one.
+     */
+    static List<Object> transfer(Replica replica) {
+        Optional<CatchUp> answer = replica.catchUp();
+        if (answer.isPresent()) {
+            return List.of(answer.get());
+        }
+        ReplicaStats stats = replica.stats();
+        return stats.behind().isEmpty() ? List.of() : List.of(stats.objects(), stats.behind());
     }
 }

@@ -2,11 +2,15 @@
 package org.crdt4j.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,6 +99,28 @@ final class StartupTest {
                 NodeStartup.awaitData(node, Duration.ofNanos(1));
                 assertEquals(10_000, empty.stats().objects());
             }
+        }
+    }
+
+    @Test
+    void transfer_isNotHiddenByAnotherEmptyPeer() {
+        try (Replica full = Replica.builder("full").open();
+                Replica fresh = Replica.builder("fresh").open();
+                Replica other = Replica.builder("other").open()) {
+            IntStream.range(0, 2_000).forEach(index -> full.counter("c" + index).increment());
+            Deque<byte[]> toFull = new ArrayDeque<>(List.of(fresh.digest()));
+            Deque<byte[]> toFresh = new ArrayDeque<>();
+            while (fresh.catchUp().isEmpty()) {
+                while (!toFull.isEmpty()) {
+                    full.receive(toFull.remove()).replies().forEachRemaining(toFresh::add);
+                }
+                fresh.receive(toFresh.remove()).replies().forEachRemaining(toFull::add);
+            }
+            fresh.receive(other.digest());
+            assertEquals(Map.of(), fresh.stats().behind());
+            assertNotEquals(List.of(), NodeStartup.transfer(fresh));
+            toFresh.forEach(fresh::receive);
+            assertEquals(List.of(), NodeStartup.transfer(fresh));
         }
     }
 
