@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spring.cache.ReplicatedCacheManager;
@@ -15,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
 
-/** The cache manager. Its invalidations travel through the replica, or through a space if there is no replica. */
+/** The cache manager. Its invalidations travel through the replica, or through a space if there are spaces and no node. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = "crdt4j.cache.enabled", havingValue = "true")
 @ConditionalOnMissingBean(CacheManager.class)
@@ -32,7 +33,8 @@ class CacheConfiguration {
             throw new IllegalStateException(
                     "crdt4j.cache.enabled needs the dependency com.github.ben-manes.caffeine:caffeine");
         }
-        Replica replica = replicas.getIfAvailable();
+        boolean hasOnlySpaces = has(beans, Spaces.class) && !has(beans, GossipNode.class);
+        Replica replica = hasOnlySpaces ? null : replicas.getIfAvailable();
         /* a provider leaves no trace, and beans that evict at their end must be destroyed first */
         Class<?> carrier = replica != null ? Replica.class : Spaces.class;
         for (String name : beans.getBeanNamesForType(carrier, true, false)) {
@@ -43,6 +45,10 @@ class CacheConfiguration {
                 replica != null ? replica : spaces.getObject().space("crdt4j/cache"),
                 name -> settings.maximumSizeOf().getOrDefault(name, settings.maximumSize()),
                 name -> settings.timeToLiveOf().getOrDefault(name, settings.timeToLive()));
+    }
+
+    private static boolean has(ConfigurableListableBeanFactory beans, Class<?> type) {
+        return beans.getBeanNamesForType(type, true, false).length > 0;
     }
 
     @Bean

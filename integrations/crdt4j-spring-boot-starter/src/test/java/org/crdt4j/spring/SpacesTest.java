@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -162,6 +163,20 @@ final class SpacesTest {
         }
         application.getBean(Spaces.class).space("crdt4j/cache").refresh();
         Application.await(() -> cache.get("milk") == null);
+    }
+
+    @Test
+    void cache_usesTheDatabaseIfTheNodeIsTurnedOff() {
+        try (ConfigurableApplicationContext alone = Application.start(
+                EndpointsTest.Database.class,
+                "crdt4j.spaces.enabled=true",
+                "crdt4j.cache.enabled=true",
+                "crdt4j.node.enabled=false")) {
+            alone.getBean(CacheManager.class).getCache("prices").evict("milk");
+            assertEquals(
+                    List.of("crdt4j/cache/prices"),
+                    alone.getBean(Spaces.class).space("crdt4j/cache").names("", "", 2));
+        }
     }
 
     @Test
