@@ -136,8 +136,12 @@ record CrdtProperties(
      *
      * @param path Path at which editors connect, such as /documents. Needs crdt-yjs and an EditorAccess bean.
      * @param origins Pages of other hosts that may connect, such as https://app.example.com.
+     * @param keepDeleted Whether documents keep their deleted content, so that browsers can open their snapshots.
      */
-    record Editors(@Nullable String path, @DefaultValue List<String> origins) {}
+    record Editors(
+            @Nullable String path,
+            @DefaultValue List<String> origins,
+            @DefaultValue("false") boolean keepDeleted) {}
 
     /**
      * The cache manager.

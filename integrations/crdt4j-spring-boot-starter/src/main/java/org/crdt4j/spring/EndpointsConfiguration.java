@@ -57,12 +57,15 @@ class EndpointsConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        YEditors crdt4jEditors(@Nullable Spaces spaces, @Nullable Replica replica, @Nullable EditorAccess access) {
+        YEditors crdt4jEditors(@Nullable Spaces spaces, @Nullable Replica replica, @Nullable EditorAccess access, CrdtProperties properties) {
             EditorAccess rules =
                     required(access, EDITORS + " needs an EditorAccess bean, which says who may open which document");
             YEditors.Builder builder = spaces != null
                     ? YEditors.builder(spaces)
                     : YEditors.builder(required(replica, EDITORS + " needs spaces or a replica"));
+            if (properties.editors().keepDeleted()) {
+                builder.keepDeleted();
+            }
             return builder.access(rules::grant).build();
         }
     }

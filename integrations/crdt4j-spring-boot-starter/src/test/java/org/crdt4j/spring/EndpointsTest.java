@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.yjs.ReplicatedYDocument;
+import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.endpoint.YEditors;
 import org.crdt4j.yjs.endpoint.YGrant;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,18 @@ final class EndpointsTest {
                             () -> Application.start(Database.class, "crdt4j.spaces.enabled=true", property));
                     assertTrue(refusal.getMessage().contains(hint), refusal::getMessage);
                 });
+    }
+
+    @Test
+    void deletedContent_isKeptOnRequest() {
+        try (ConfigurableApplicationContext application = Application.start(
+                Editing.class, "crdt4j.editors.path=/documents", "crdt4j.editors.keep-deleted=true")) {
+            ReplicatedYDocument notes = application.getBean(YEditors.class).document("notes");
+            notes.update(document -> document.text("notes").insert(0, "a draft"));
+            notes.update(document -> document.text("notes").delete(0, 7));
+            byte[] state = notes.read(YDocument::encode);
+            assertTrue(new String(state, StandardCharsets.ISO_8859_1).contains("a draft"));
+        }
     }
 
     @Test
