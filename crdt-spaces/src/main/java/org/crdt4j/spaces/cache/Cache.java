@@ -413,15 +413,18 @@ public final class Cache<K, V extends Cached> {
         return bytes.get();
     }
 
-    /** Refuses further uses, and waits briefly for those that have begun. */
-    public void refuseUses() {
+    /** Refuses further uses, and waits briefly for those that have begun. Returns whether they have ended. */
+    public boolean refuseUses() {
         isClosed = true;
+        boolean isIdle = true;
         long start = System.nanoTime();
         for (V value : values()) {
             while (value.holders.get() > 1 && System.nanoTime() - start < DRAIN_NANOS) {
                 LockSupport.parkNanos(WAIT_NANOS);
             }
+            isIdle &= value.holders.get() <= 1;
         }
+        return isIdle;
     }
 
     /** Refuses further uses, and closes each value when its last user has left, confirmed or not. */

@@ -424,7 +424,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        shards.refuseUses();
+        boolean isIdle = shards.refuseUses();
         Exception cause = null;
         boolean isConfirmed;
         try {
@@ -437,7 +437,8 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         } finally {
             isConfirmed = engine.stop();
         }
-        if (!isConfirmed) {
+        /* if nobody was in the middle of a change, what came after the wait is upkeep such as expiry, which others repeat */
+        if (!isConfirmed && (cause != null || !isIdle)) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
                     "no broker has confirmed the last changes of this instance, so they may be lost",

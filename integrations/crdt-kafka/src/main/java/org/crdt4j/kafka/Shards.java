@@ -176,10 +176,10 @@ final class Shards {
         return cache.values();
     }
 
-    /** Refuses all further use. */
-    void refuseUses() {
+    /** Refuses all further use, and returns whether the uses that had begun have ended. */
+    boolean refuseUses() {
         closed = true;
-        cache.refuseUses();
+        return cache.refuseUses();
     }
 
     /** Closes all shards, confirmed or not. */

@@ -14,9 +14,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
@@ -68,6 +71,28 @@ final class KafkaObjectsTest {
             nanos.addAndGet(Duration.ofDays(1).toNanos());
             Await.equal(0, left);
         }
+    }
+
+    @Test
+    void expiryWhileClosing_isNoLostChange() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        KafkaObjects till =
+                builder("till").replicas(replica -> replica.ticker(nanos::get)).open();
+        till.confirm(() -> till.expiringMap("online").put("ann", "here", Duration.ofDays(1)))
+                .join();
+        Shard shard = till.engine().shards.all().get(0);
+        FutureTask<Void> closing = new FutureTask<>(till::close, null);
+        Thread closer = new Thread(closing);
+        shard.inbox.paused(() -> {
+            closer.start();
+            Await.until(() -> Stream.of(closer.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(Inbox.class.getName()))); // it has stopped waiting
+            nanos.addAndGet(Duration.ofDays(1).toNanos());
+            shard.replica.expire();
+            assertFalse(shard.outbox().isConfirmed());
+            return true;
+        });
+        closing.get(2, TimeUnit.MINUTES);
     }
 
     @Test
