@@ -57,7 +57,11 @@ class EndpointsConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        YEditors crdt4jEditors(@Nullable Spaces spaces, @Nullable Replica replica, @Nullable EditorAccess access, CrdtProperties properties) {
+        YEditors crdt4jEditors(
+                @Nullable Spaces spaces,
+                @Nullable Replica replica,
+                @Nullable EditorAccess access,
+                CrdtProperties properties) {
             EditorAccess rules =
                     required(access, EDITORS + " needs an EditorAccess bean, which says who may open which document");
             YEditors.Builder builder = spaces != null
