@@ -80,23 +80,23 @@ final class ClientHost implements DeviceSpaces {
 
     /* The store deletes first. No later change of that resident can be stored, so none gets lost without a report. */
     @Override
-    public ReplicaObjects drop(String space, Cause cause, Predicate<VersionVector> hasLoss) {
+    public ReplicaObjects drop(String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss) {
         Reason reason = switch (cause) {
             case ASKED, DELETED -> Reason.DELETED;
             case REVOKED -> Reason.REVOKED;
             case RESTORED -> Reason.FENCED;
         };
         Replica copy = Caller.use(engine, space, resident -> {
-            resident.dropping = new Resident.Dropping(reason, cause != Cause.ASKED, false);
+            resident.dropping = new Resident.Dropping(reason, cause != Cause.ASKED, false, deleted);
             try {
                 engine.store.delete(space);
             } catch (RuntimeException failure) {
                 resident.dropping = null;
                 throw failure;
             }
-            resident.end(reason);
-            resident.dropping =
-                    new Resident.Dropping(reason, cause != Cause.ASKED, hasLoss.test(resident.replica.version()));
+            resident.end(Reason.DELETED);
+            resident.dropping = new Resident.Dropping(
+                    reason, cause != Cause.ASKED, hasLoss.test(resident.replica.version()), deleted);
             return resident.replica;
         });
         engine.reader.request(space);

@@ -27,8 +27,9 @@ final class Resident extends Cached {
      *
      * @param isReported whether the application hears of a loss
      * @param hasLoss whether changes that the device has stored are lost
+     * @param deleted runs before anybody can see the space empty; may be repeated
      */
-    record Dropping(Reason reason, boolean isReported, boolean hasLoss) {}
+    record Dropping(Reason reason, boolean isReported, boolean hasLoss, Runnable deleted) {}
 
     /* The monitor guards the head, the footprint and the tail. It is never held together with the lock of the replica. */
 
@@ -271,9 +272,9 @@ final class Resident extends Cached {
                 tail.addRows(batch.runs().size(), bytes);
             }
         }
+        snapshotIfDue(); // first, since closing waits only for the snapshots that are due by the last confirmation
         unconfirmed.confirm(batch);
         account();
-        snapshotIfDue();
         if (!follows) {
             engine.reader.request(name);
         }
@@ -335,6 +336,9 @@ final class Resident extends Cached {
     /** Ends its writing for good, and fails the futures of unconfirmed changes. Only the first reason counts. */
     LostChangesException end(Reason reason) {
         Dropping drop = dropping;
+        if (drop != null && reason == Reason.DELETED) {
+            drop.deleted.run(); // a reader or the writer may notice it before the client's call of the store returns
+        }
         LostChangesException first;
         synchronized (this) {
             first = lost == null ? new LostChangesException(name, drop == null ? reason : drop.reason, replica) : lost;

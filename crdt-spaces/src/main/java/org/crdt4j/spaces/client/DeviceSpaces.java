@@ -32,9 +32,10 @@ public interface DeviceSpaces {
     /**
      * Deletes a space from the device, and returns what it was.
      *
+     * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
      * @param hasLoss tells from the last version whether the application has to hear of lost changes
      */
-    ReplicaObjects drop(String space, Cause cause, Predicate<VersionVector> hasLoss);
+    ReplicaObjects drop(String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss);
 
     /** Why a space is dropped. */
     enum Cause {

@@ -92,12 +92,15 @@ final class Tracks {
     /** Deletes a space from the device, and returns what it was. */
     ReplicaObjects drop(Track track, DeviceSpaces.Cause cause, String reason) {
         long edits = track.edits.get();
+        int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
-                track.space, cause, version -> cause == DeviceSpaces.Cause.RESTORED || hasUnconfirmed(track, version));
+                track.space,
+                cause,
+                () -> track.drops.compareAndSet(drops, drops + 1),
+                version -> cause == DeviceSpaces.Cause.RESTORED || hasUnconfirmed(track, version));
         track.cursor = Cursor.NONE;
         track.sentEdits = edits;
         track.dropReason = reason;
-        track.drops.incrementAndGet();
         track.startOver();
         track.isOutdated = true;
         return copy;

@@ -272,6 +272,21 @@ final class ClientsTest {
     }
 
     @Test
+    void aChangeToASpaceThatWasSeenEmptyDoesNotFailForTheDeletion() {
+        add(ann.space("list"), "milk");
+        Space list = ann.synced("list");
+        Line.Held deletion = ann.line().holdAfter("delete");
+        server.space("list").delete();
+        until(() -> items(list).isEmpty());
+
+        CompletableFuture<Void> confirmed = list.sync().confirm(() -> add(list, "tea"));
+        deletion.resume();
+
+        done(confirmed);
+        assertEquals(Set.of("tea"), items(server.space("list")));
+    }
+
+    @Test
     void aSpaceThatWasLeftIsNotSynchronisedUntilItsNextUse() {
         add(ann.space("list"), "milk");
         ann.synced("list");
