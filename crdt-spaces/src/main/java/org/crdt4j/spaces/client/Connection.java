@@ -112,6 +112,7 @@ final class Connection {
         SocketConnection socket;
 
         private int silentBeats;
+        private long greetedAt;
 
         /* runs a step on the client's thread, unless this attempt is over by then */
         private void post(Runnable step) {
@@ -132,7 +133,7 @@ final class Connection {
         }
 
         private String token() {
-            String token = Objects.requireNonNull(tokens.get(), "the supplier has returned null");
+            String token = Objects.requireNonNull(new TokenRequest(tokens).await(), "the supplier has returned null");
             if (token.getBytes(StandardCharsets.UTF_8).length > Frame.MAX_TOKEN_BYTES) {
                 throw new IllegalArgumentException("a token may have " + Frame.MAX_TOKEN_BYTES + " bytes");
             }
@@ -152,6 +153,7 @@ final class Connection {
         private void greet(SocketConnection opened, String token) {
             if (current == this) {
                 socket = opened;
+                greetedAt = network.clock().millis();
                 send(new Frame.Hello(Frame.VERSION, client.device.key(), token));
             } else {
                 opened.close(NORMAL, "");
@@ -187,14 +189,14 @@ final class Connection {
             if (frame instanceof Frame.Bye bye) {
                 fail(PrintableText.escape(bye.reason()));
             } else if (frame instanceof Frame.Welcome welcome && offline != null) {
-                client.device.setTime(welcome.millis());
+                client.device.setTime(welcome.millis(), network.clock().millis() - greetedAt);
                 maxMessageBytes = welcome.maxMessageBytes();
                 offline = null;
                 client.connected();
             } else if (offline != null) {
                 fail("the server does not speak the protocol of spaces");
             } else if (frame instanceof Frame.Time time) {
-                client.device.setTime(time.millis());
+                client.device.setTime(time.millis(), 0);
             } else if (frame instanceof Frame.Renew) {
                 withToken(token -> send(new Frame.Token(token)));
             } else {

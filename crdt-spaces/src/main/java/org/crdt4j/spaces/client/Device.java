@@ -20,6 +20,9 @@ public final class Device implements InstantSource {
     /* A smaller difference may be the delay of the network. */
     private static final long LEAST_MILLIS = 2_000;
 
+    /* After a longer wait the clock may have jumped, and servers refuse what is a minute ahead. */
+    private static final long LONGEST_DELAY_MILLIS = 30_000;
+
     private final Store store;
     private final InstantSource clock;
     private final DeviceKey key;
@@ -51,11 +54,17 @@ public final class Device implements InstantSource {
         return clock.instant().plusMillis(offset);
     }
 
-    /* Only a clock that is behind is remembered. If it is set right meanwhile, writes are too late, which an upload corrects. */
+    /**
+     * Takes the time of the server. Only a clock that is behind is remembered: if it is set right meanwhile, writes are too late, which an
+     * upload corrects.
+     *
+     * @param delayMillis how long that time may have been on its way
+     */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    synchronized void setTime(long serverMillis) {
+    synchronized void setTime(long serverMillis, long delayMillis) {
         long difference = serverMillis - clock.millis();
-        offset = Math.abs(difference) < LEAST_MILLIS ? 0 : difference;
+        long delay = Math.max(0, Math.min(delayMillis, LONGEST_DELAY_MILLIS));
+        offset = -LEAST_MILLIS - delay < difference && difference < LEAST_MILLIS ? 0 : difference;
         long behind = Math.max(0, offset);
         if (Math.abs(behind - saved) >= LEAST_MILLIS) {
             byte[] before = store.mark(Secrets.SPACE, BEHIND);
