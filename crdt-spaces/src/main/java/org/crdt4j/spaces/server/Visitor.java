@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.Access;
@@ -51,13 +52,17 @@ final class Visitor {
     }
 
     /** Sends what is due; returns false if it has to wait. */
-    boolean serve(boolean mayRead) {
-        if (!mayRead) {
+    boolean serve(BooleanSupplier mayRead) {
+        mustShow = false;
+        /* before the access is checked, so that they have nothing from after its end; on entering, the own announcement causes another turn */
+        List<Frame.Peer> peers = isInside ? hub.rooms.peers(watch.space) : List.of();
+        if (!mayRead.getAsBoolean()) {
             exit();
             mustAnnounce = false;
             mustShow = false;
             return show(List.of());
         } else if (!session.hasRoom()) {
+            mustShow = true;
             return false;
         }
         if (!isInside) {
@@ -67,8 +72,7 @@ final class Visitor {
             mustAnnounce = false;
             announce(state);
         }
-        mustShow = false;
-        return show(hub.rooms.peers(watch.space));
+        return show(peers);
     }
 
     private void enter() {

@@ -102,7 +102,7 @@ final class Watches {
         Visitor visitor = watch.visitor;
         return visitor == null
                 || !(visitor.isDue() || isInDoubt)
-                || visitor.serve(accessOr(watch, Access.NONE) != Access.NONE);
+                || visitor.serve(() -> accessOr(watch, Access.NONE) != Access.NONE);
     }
 
     void visit(Frame.Here here) {

@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.crdt4j.faults.Cable;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Devices.Device;
@@ -92,6 +95,27 @@ final class ConnectionTest {
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "tea")));
         assertEquals(1, ann.cable().connections.get());
         assertEquals(Set.of("milk", "tea"), items(server.space("list")));
+    }
+
+    @Test
+    void aSupplierThatWaitsForALoginHoldsUpNoFuture() {
+        Semaphore logins = new Semaphore(0);
+        Cable cable = new Cable(server.endpoint());
+        Supplier<String> tokens = () -> {
+            logins.acquireUninterruptibly();
+            return "ann";
+        };
+        Space list = devices.device(tokens, cable, new MemoryStore()).space("list");
+        int moreThanThreads = 5 + Runtime.getRuntime().availableProcessors();
+        try {
+            until(() -> {
+                cable.fire(delay -> true);
+                return logins.getQueueLength() >= moreThanThreads;
+            });
+            done(list.confirm(() -> add(list, "milk")));
+        } finally {
+            logins.release(Integer.MAX_VALUE);
+        }
     }
 
     @Test
@@ -199,6 +223,38 @@ final class ConnectionTest {
         until(() -> seen(anns).isEmpty() && seen(bobs).isEmpty());
         assertFalse(
                 bob.cable().frames.stream().anyMatch(frame -> frame.toString().contains("secret")));
+    }
+
+    @Test
+    void aStateThatIsSetJustAfterTheCheckOfAccessIsNotShown() {
+        AtomicReference<Runnable> afterNextCheck = new AtomicReference<>(() -> {});
+        AtomicReference<Access> access = new AtomicReference<>(Access.READ);
+        BiFunction<String, String, Access> rule = (user, space) -> {
+            Access found = access.get();
+            afterNextCheck.getAndSet(() -> {}).run();
+            return found;
+        };
+        try (SpaceEndpoint endpoint = SpaceEndpoint.<String>builder(
+                        server.process().spaces(), (token, handshake) -> Optional.of(token), rule)
+                .build()) {
+            Device ann = devices.device("ann", server);
+            Device bob = devices.device(() -> "bob", new Cable(endpoint), new MemoryStore());
+            Presence anns = ann.synced("list").sync().join(Map.of());
+            Presence bobs = bob.synced("list").sync().join(Map.of());
+            until(() -> seen(anns).size() + seen(bobs).size() == 2);
+
+            afterNextCheck.set(() -> {
+                access.set(Access.NONE);
+                anns.set(Map.of("secret", "1"));
+                until(() -> ann.cable().frames.contains(new Frame.Here("list", Map.of("secret", "1"))));
+                ann.synced("another"); // the state has been passed on by then
+            });
+            bobs.set(Map.of("row", "1"));
+            until(() -> seen(bobs).isEmpty());
+
+            assertFalse(bob.cable().frames.stream()
+                    .anyMatch(frame -> frame.toString().contains("secret")));
+        }
     }
 
     @Test
