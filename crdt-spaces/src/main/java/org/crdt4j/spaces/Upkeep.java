@@ -32,8 +32,11 @@ final class Upkeep {
         repeat(LONGEST_NANOS, LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
     }
 
+    /** Makes up for hints that were missed. A space that is loaded later has missed none. */
     void pollNow() {
-        engine.threads.timer.execute(() -> attempt("the store cannot be polled now", engine.reader::poll));
+        if (!engine.cache.values().isEmpty()) {
+            engine.threads.timer.execute(() -> attempt("the store cannot be polled now", engine.reader::poll));
+        }
     }
 
     private void repeat(long delay, long interval, String problem, Runnable work) {

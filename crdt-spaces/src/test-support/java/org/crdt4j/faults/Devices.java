@@ -69,7 +69,8 @@ public final class Devices implements AutoCloseable {
         /** Cuts the cable, and waits until the client has noticed. */
         public void goOffline(String name) {
             cable.cut();
-            await(name, SyncStatus.State.OFFLINE);
+            // a client that has just started is offline too, but the server's greeting may still reach it
+            Line.until(() -> !await(name, SyncStatus.State.OFFLINE).reason().equals("the client is connecting"));
         }
 
         /** Mends the cable, and waits until the client has connected. */

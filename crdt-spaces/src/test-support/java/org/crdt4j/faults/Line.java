@@ -83,7 +83,7 @@ public final class Line {
                 hints.close();
                 return null;
             } else if (method.getName().equals("listen")) {
-                hints = isDeaf ? hints : real.listen((Store.Listener) arguments[0]);
+                hints = isDeaf ? hints : listen((Store.Listener) arguments[0]);
                 return hints;
             }
             Object result = call(real, method, arguments);
@@ -93,6 +93,23 @@ public final class Line {
             }
             return result instanceof Optional<?> idle ? idle.map(each -> behindLine((Store.Lease) each)) : result;
         });
+    }
+
+    /* Returns when the store listens. A later beginning would cause a poll, whose calls could be held in place of others. */
+    private Store.Subscription listen(Store.Listener listener) {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        Store.Subscription subscription = real.listen(proxy(Store.Listener.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("equals")) {
+                return proxy == arguments[0];
+            }
+            Object result = method.invoke(listener, arguments);
+            if (method.getName().equals("listening")) {
+                begun.complete(null);
+            }
+            return result;
+        }));
+        Processes.done(begun);
+        return subscription;
     }
 
     private Store.Lease behindLine(Store.Lease taken) {

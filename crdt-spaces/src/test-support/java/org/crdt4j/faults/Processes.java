@@ -55,6 +55,11 @@ public final class Processes implements AutoCloseable {
         return started;
     }
 
+    /** Returns the processes that were started. */
+    public List<Running> started() {
+        return List.copyOf(all);
+    }
+
     /** Makes changes and waits until they are stored. */
     public static void stored(Space space, Runnable changes) {
         done(space.confirm(changes));

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -448,9 +451,8 @@ final class SpacesTest {
 
     @Test
     void conflictOfTypes_isReportedOnce_alsoAfterADeletion() {
-        Space here = processes
-                .start(new Line(processes.store).deaf(), builder -> builder)
-                .space("ann");
+        Line line = new Line(processes.store).deaf();
+        Space here = processes.start(line, builder -> builder).space("ann");
         Space there = processes
                 .start(new Line(processes.store).deaf(), builder -> builder)
                 .space("ann");
@@ -461,8 +463,10 @@ final class SpacesTest {
         for (String name : List.of("first", "second")) {
             here.delete();
             there.refresh();
+            Line.Held commit = line.holdBefore("append"); // so that neither knows of the other's type
+            here.set(name).add("milk");
             stored(there, () -> there.counter(name).increment());
-            stored(here, () -> here.set(name).add("milk"));
+            commit.resume();
             until(() -> early.contains(name));
             stored(here, () -> here.set(name).add("tea"));
         }
@@ -491,6 +495,40 @@ final class SpacesTest {
         until(() -> !closing.isAlive());
 
         assertEquals(1, brief.spaces().stats().snapshots());
+    }
+
+    @Test
+    void close_passesOverASpaceThatIsUnloadedMeanwhile() {
+        ThreadLocal<Runnable> atNextExpiry = ThreadLocal.withInitial(() -> () -> {});
+        InstantSource clock = () -> {
+            Runnable step = atNextExpiry.get();
+            atNextExpiry.remove();
+            step.run();
+            return Instant.EPOCH;
+        };
+        Running one = processes.start(builder ->
+                hasty(builder).timeToLive("cart", Duration.ofHours(1)).replicas(replica -> replica.time(clock)));
+        Map<String, Subscription> listeners = new HashMap<>();
+        for (String name : List.of("ann", "bob")) {
+            listeners.put(name, one.space(name).onChange("", change -> {}));
+            one.space(name).set("cart").add("milk");
+        }
+        Resident second = one.spaces().engine.cache.values().get(1);
+        CompletableFuture<Void> unloaded = new CompletableFuture<>();
+        atNextExpiry.set(
+                () -> { // the last one of the first space
+                    listeners.get(second.name).close();
+                    until(() -> {
+                        one.spaces().engine.cache.trim();
+                        return !one.spaces().engine.cache.contains(second.name);
+                    });
+                    unloaded.complete(null);
+                });
+
+        one.spaces().close();
+
+        assertTrue(unloaded.isDone());
+        assertEquals(List.of(), one.losses());
     }
 
     @Test

@@ -37,6 +37,11 @@ public record Stepped(Spaces spaces) {
         spaces.engine.snapshots.request(space);
     }
 
+    /** Waits until spaces with threads have made the snapshots that their confirmed changes call for. */
+    public static void awaitSnapshots(Spaces spaces) {
+        Line.until(spaces.engine.snapshots::isIdle);
+    }
+
     /** Ends the timer, and whatever else is left of a killed process. */
     public void abandon() {
         spaces.engine.abandon();

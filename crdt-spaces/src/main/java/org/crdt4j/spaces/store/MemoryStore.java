@@ -32,6 +32,9 @@ public final class MemoryStore implements Store {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private long feedEnd;
 
+    /* Held from a commit to the end of its hints. They arrive in order, so a test needs no polling. */
+    private final Object hinting = new Object();
+
     /** Creates an empty store. */
     public MemoryStore() {
         this(InstantSource.system(), new SplittableRandom());
@@ -105,14 +108,16 @@ public final class MemoryStore implements Store {
 
     @Override
     public Head delete(String space) {
-        Head head;
-        synchronized (this) {
-            head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
-            logs.put(space, new MemoryLog(head));
-            report(space, head);
+        synchronized (hinting) {
+            Head head;
+            synchronized (this) {
+                head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
+                logs.put(space, new MemoryLog(head));
+                report(space, head);
+            }
+            listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
+            return head;
         }
-        listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
-        return head;
     }
 
     @Override
@@ -237,14 +242,16 @@ public final class MemoryStore implements Store {
             if (batch.stream().map(Append::space).distinct().count() < batch.size()) {
                 throw new IllegalArgumentException("a batch has a space twice");
             }
-            Map<String, Head> heads = commit(batch);
-            for (Append append : batch) {
-                Head head = heads.get(append.space());
-                if (head != null && !append.changes().isEmpty()) {
-                    listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
+            synchronized (hinting) {
+                Map<String, Head> heads = commit(batch);
+                for (Append append : batch) {
+                    Head head = heads.get(append.space());
+                    if (head != null && !append.changes().isEmpty()) {
+                        listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
+                    }
                 }
+                return heads;
             }
-            return heads;
         }
 
         private Map<String, Head> commit(List<Append> batch) throws FencedException {

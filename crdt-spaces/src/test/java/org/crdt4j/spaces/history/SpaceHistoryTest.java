@@ -36,6 +36,7 @@ import org.crdt4j.map.ObservedRemoveMap;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.SpacesBuilder;
+import org.crdt4j.spaces.Stepped;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
@@ -69,11 +70,12 @@ final class SpaceHistoryTest {
                         tx.<Long>register("n").assign(number);
                         tx.<String>register("filler").assign("x".repeat(bytes));
                     }));
+            processes.started().forEach(each -> Stepped.awaitSnapshots(each.spaces()));
         }
     }
 
     private void writeUntilASnapshot(Space target) {
-        long before = store.read(NAME, 0).head().position(); // one that is under way does not count
+        long before = store.read(NAME, 0).head().position();
         while (snapshotPosition() <= before) {
             write(target, 1, 1_000);
         }

@@ -319,10 +319,8 @@ final class HostileClientTest {
         eve.say(new Frame.Sync("list", Receipt.NONE, false, NOTHING, new byte[0]));
         devices.access.put("eve list", Access.NONE);
         eve.unread.set(0);
-        until(() -> {
-            server.endpoint().tick();
-            return !eve.received.isEmpty();
-        });
+        server.endpoint().tick(); // only one, or the time of the server could come first
+        until(() -> !eve.received.isEmpty());
         assertEquals(new Frame.Declined("list", Frame.Why.NO_ACCESS), eve.received.element());
     }
 

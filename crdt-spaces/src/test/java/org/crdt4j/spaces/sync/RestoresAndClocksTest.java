@@ -21,6 +21,7 @@ import org.crdt4j.faults.Devices.Device;
 import org.crdt4j.faults.Devices.Server;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.junit.jupiter.api.AfterEach;
@@ -124,8 +125,9 @@ final class RestoresAndClocksTest {
         }
         Store copy = Devices.backup(early);
         Server first = devices.server(early);
-        edit(devices.device("cy", first).synced("list"), "b");
-        until(() -> first.space("list").counter("n").value() == 2);
+        Device cy = devices.device("cy", first);
+        edit(cy.synced("list"), "b");
+        cy.synced("list");
         Device dee = devices.device("dee", first);
         edit(dee.synced("list"), "c");
         dee.synced("list");
@@ -185,6 +187,31 @@ final class RestoresAndClocksTest {
         bob.goOnline();
         bob.synced("list");
         assertEquals(Optional.of("bob's"), ann.synced("list").register("title").value());
+    }
+
+    @Test
+    void aGreetingThatComesLateDoesNotSetTheClockBack() {
+        Cable cable = new Cable(server.endpoint());
+        cable.cutAt(frame -> {
+            if (frame instanceof Frame.Welcome) {
+                cable.skew = Duration.ofSeconds(20); // that much time passes on its way
+            }
+            return false;
+        });
+        Device cy = devices.device(() -> "cy", cable, new MemoryStore());
+        cy.synced("list");
+        cy.goOffline("list");
+        cable.skew = Duration.ZERO;
+
+        stored(
+                server.space("list"),
+                () -> server.space("list").register("title").assign("earlier"));
+        long written = System.currentTimeMillis();
+        until(() -> System.currentTimeMillis() > written + 1);
+        cy.space("list").register("title").assign("later");
+        cy.goOnline();
+
+        assertEquals(Optional.of("later"), cy.synced("list").register("title").value());
     }
 
     @Test

@@ -26,12 +26,12 @@ final class ClientsOnPostgresTest {
         String url = PostgresCluster.shared().newSchema();
         Fixtures fixtures = new Fixtures();
         try (Devices devices = new Devices()) {
-            Devices.Server first = devices.server(fixtures.pooled(url), this::polling, limits -> limits);
-            Devices.Server second = devices.server(fixtures.pooled(url), this::polling, limits -> limits);
+            Devices.Server first = devices.server(fixtures.listening(url), this::polling, limits -> limits);
+            Devices.Server second = devices.server(fixtures.listening(url), this::polling, limits -> limits);
             Device ann = devices.device("ann", first);
             Device bob = devices.device("bob", second);
             Presence bobs = bob.synced("list").sync().join(Map.of());
-            ann.space("list").sync().join(Map.of("row", "1"));
+            ann.synced("list").sync().join(Map.of("row", "1")); // logged in before the time of the servers runs
             for (int round = 0; round < 50; round++) {
                 ann.space("list").counter("n").increment();
                 bob.space("list").counter("n").increment();

@@ -66,6 +66,11 @@ final class Fixtures implements AutoCloseable {
         return closing(JdbcStore.of(pool(url, config -> {})).createSchema());
     }
 
+    /** Returns a store that never stops listening, as one does whose pool takes a second to give a connection. */
+    JdbcStore listening(String url) {
+        return closing(JdbcStore.of(pool(url, config -> {}), source(url)).createSchema());
+    }
+
     /** Returns a store that connects for each call, and so fails at once in an outage. */
     JdbcStore direct(String url) {
         return closing(JdbcStore.of(source(url)).createSchema());

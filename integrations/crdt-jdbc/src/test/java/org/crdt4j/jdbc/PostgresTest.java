@@ -73,7 +73,7 @@ final class PostgresTest {
                 url,
                 "create role plain; grant usage on schema " + schema + " to plain;"
                         + " grant select, insert, update, delete on all tables in schema " + schema + " to plain");
-        Store store = fixtures.pooled(url + "&options=-c%20role=plain");
+        Store store = fixtures.listening(url + "&options=-c%20role=plain");
         Heard heard = Heard.on(store);
         Lease lease = store.lease(LONG);
         assertTrue(store.snapshot("s", write(lease, "s", "a"), bytes("A")));
@@ -162,7 +162,7 @@ final class PostgresTest {
 
     @Test
     void otherProcesses_hearOfLargeBatchesAndSignals_butOtherSchemasDoNot() throws FencedException {
-        Store sender = fixtures.pooled(url);
+        Store sender = fixtures.listening(url);
         Heard own = Heard.on(sender);
         Heard other = Heard.on(fixtures.pooled(url));
         String foreignUrl = PostgresCluster.shared().newSchema();

@@ -26,6 +26,6 @@ final class SpacesOnPostgresTest extends FaultScenarios {
 
     @Override
     protected Store newStore() {
-        return FIXTURES.pooled(PostgresCluster.shared().newSchema());
+        return FIXTURES.listening(PostgresCluster.shared().newSchema());
     }
 }
