@@ -7,6 +7,19 @@ public interface SocketSession {
     /** Returns the size limit for the next message. A larger one closes the socket with the code 1009. */
     int maxMessageBytes();
 
+    /** Returns whether the client may write. Large messages of other clients are refused once half of the memory for messages is in use. */
+    default boolean mayWrite() {
+        return true;
+    }
+
+    /**
+     * Returns whether handling a message may take long, for example because it calls the application. The embedded server lets such messages
+     * wait for threads of their own, so that they hold up no others.
+     */
+    default boolean isSlow(byte[] message) {
+        return false;
+    }
+
     /** Handles a binary message. While it blocks, nothing more is read from this socket. */
     void receive(byte[] message);
 

@@ -43,7 +43,10 @@ final class JettyWire implements FrameHandler, Wire {
     @Override
     public void onFrame(Frame frame, Callback callback) {
         switch (frame.getOpCode()) {
-            case OpCode.BINARY, OpCode.CONTINUATION -> link().receive(payload(frame), frame.isFin());
+            case OpCode.BINARY, OpCode.CONTINUATION -> {
+                link().receive(payload(frame), frame.isFin(), () -> next(callback));
+                return;
+            }
             case OpCode.TEXT -> link().receiveText();
             case OpCode.PONG -> link().pong();
             case OpCode.PING -> {

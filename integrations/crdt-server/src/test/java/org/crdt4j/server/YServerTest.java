@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.jdbc.JdbcStore;
 import org.crdt4j.jdbc.testing.PostgresCluster;
@@ -36,6 +37,7 @@ final class YServerTest {
 
     private final Map<String, YGrant> byToken =
             new ConcurrentHashMap<>(Map.of("of-ann", YGrant.write("ann"), "of-bob", YGrant.write("bob")));
+    private final CompletableFuture<YGrant> slowAnswer = new CompletableFuture<>();
     private RealClients js;
     private Spaces spaces;
     private YServer server;
@@ -53,7 +55,7 @@ final class YServerTest {
                 .open();
         server = YServer.builder(spaces)
                 .port(port)
-                .access(request -> byToken.get(request.token()))
+                .access(request -> request.token().equals("slow") ? slowAnswer.join() : byToken.get(request.token()))
                 .limits(YLimits.defaults().withDocumentsPerSocket(3))
                 .onStateless(message -> message.reply(message.sender().user() + " said " + message.text()))
                 .start();
@@ -61,6 +63,7 @@ final class YServerTest {
 
     @AfterEach
     void close() {
+        slowAnswer.complete(YGrant.none());
         if (js != null) {
             js.close();
             server.close();
@@ -141,6 +144,17 @@ final class YServerTest {
         server.editors().accessChanged();
         js.until("ann.events.includes(4403) && bob.events.includes('no access to this document')");
         assertEquals(0, server.editors().sessions("notes"));
+    }
+
+    @Test
+    void accessFunctionThatHangs_holdsUpNobodyWhoIsEditing() throws Exception {
+        js.run("ann = hocuspocus(socket(url), 'notes', { token: 'of-ann' }), await ann.saved()");
+        // Jetty has 200 threads.
+        js.run("crowd = Array.from({ length: 220 }, () => hocuspocus(socket(url), 'notes', { token: 'slow', awareness: null }))");
+        js.until("crowd.every(each => each.provider.unsyncedChanges)"); // each has sent its token
+        js.run("ann.type('Hello'), await ann.saved()");
+        slowAnswer.complete(YGrant.read("bob"));
+        js.until("crowd.every(each => each.text() === 'Hello')");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.crdt4j.spaces.socket.link;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.crdt4j.spaces.socket.SocketSession;
 
 /** Collects the parts of a message. It takes memory as bytes arrive, never for a size that a client only announces. Not thread-safe. */
 final class Assembly {
@@ -26,12 +27,12 @@ final class Assembly {
     }
 
     /** Adds a part, or returns false if there is no memory for it. */
-    boolean add(ByteBuffer part, int limit) {
+    boolean add(ByteBuffer part, int limit, SocketSession sender) {
         int needed = size + part.remaining();
         if (needed > bytes.length) {
             int capacity = (int) Math.max(needed, Math.min(limit, 2L * bytes.length));
             if (capacity > FREE_BYTES) {
-                if (!memory.reserve(capacity - reserved)) {
+                if (!memory.reserve(capacity - reserved, sender.mayWrite())) {
                     return false;
                 }
                 reserved = capacity;

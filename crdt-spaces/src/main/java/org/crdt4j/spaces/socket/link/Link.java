@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import org.crdt4j.spaces.socket.Handshake;
@@ -46,6 +47,7 @@ public final class Link implements SocketConnection {
     private final Assembly incoming;
     private @Nullable SocketSession session;
     private volatile boolean inSession;
+    private volatile boolean inSlowCall;
     private volatile boolean heard;
 
     private final Queue<byte[]> queue = new ArrayDeque<>(2);
@@ -73,6 +75,40 @@ public final class Link implements SocketConnection {
 
     /** Takes a part of a binary message. It blocks while the session handles the last one. */
     public void receive(ByteBuffer part, boolean last) {
+        if (take(part, last)) {
+            callSession(this::deliver);
+        }
+    }
+
+    /**
+     * Takes a part of a binary message, and leaves a slow message to another thread. The peer counts as silent while that waits, so it waits
+     * for a minute at most.
+     *
+     * @param next asks the wire for the next part
+     */
+    public void receive(ByteBuffer part, boolean last, Runnable next) {
+        if (!take(part, last)) {
+            next.run();
+            return;
+        }
+        links.slow.execute(() -> {
+            inSlowCall = true;
+            try {
+                callSession(this::deliver);
+                inSlowCall = false;
+                next.run();
+            } catch (RuntimeException closedMeanwhile) {
+                lost();
+            } catch (Error failure) {
+                close(FAILED, "the server failed");
+                throw failure;
+            }
+        });
+    }
+
+    /* Returns whether the part completes a slow message, which is still to be delivered. */
+    private boolean take(ByteBuffer part, boolean last) {
+        boolean[] isSlow = {false};
         callSession(() -> {
             SocketSession receiver = session;
             if (receiver == null) {
@@ -81,13 +117,20 @@ public final class Link implements SocketConnection {
             int limit = receiver.maxMessageBytes();
             if ((long) incoming.size() + part.remaining() > limit) {
                 close(TOO_LARGE, "a message may have " + limit + " bytes");
-            } else if (!incoming.add(part, limit)) {
+            } else if (!incoming.add(part, limit, receiver)) {
                 close(TRY_LATER, "too many large messages at once");
+            } else if (last && receiver.isSlow(incoming.message())) {
+                isSlow[0] = true;
             } else if (last) {
-                receiver.receive(incoming.message());
-                incoming.clear();
+                deliver();
             }
         });
+        return isSlow[0];
+    }
+
+    private void deliver() {
+        Objects.requireNonNull(session).receive(incoming.message());
+        incoming.clear();
     }
 
     /** Takes a part of a text message. */
@@ -244,7 +287,8 @@ public final class Link implements SocketConnection {
             queue.clear();
             queuedBytes = Math.max(0, inFlight);
         }
-        executor.execute(() -> {
+        Executor ending = inSlowCall ? links.slow : executor; // it has to wait for that call
+        ending.execute(() -> {
             try {
                 endSession();
             } finally {

@@ -23,12 +23,17 @@ public final class Links implements AutoCloseable {
     static final int TICKS_A_SECOND = 10;
 
     private static final int THREADS = 16;
+    private static final int SLOW_THREADS = 64;
     private static final long CLOSING_SECONDS = 10;
+
+    /** Handles the slow messages. Each link has at most one there. */
+    final Executor slow;
 
     private final SocketEndpoint endpoint;
     private final Executor executor;
     private final Set<Link> open = ConcurrentHashMap.newKeySet();
     private final AtomicLong freeBytes;
+    private final long bytesForWriters;
     private volatile List<ExecutorService> threads = List.of();
     private volatile boolean closing;
     private int ticks;
@@ -37,12 +42,15 @@ public final class Links implements AutoCloseable {
      * Creates links without a timer.
      *
      * @param executor runs what may block or call a session
+     * @param slow handles the slow messages
      * @param incompleteBytes the memory for all messages that have arrived in part
      */
-    Links(SocketEndpoint endpoint, Executor executor, long incompleteBytes) {
+    Links(SocketEndpoint endpoint, Executor executor, Executor slow, long incompleteBytes) {
         this.endpoint = endpoint;
         this.executor = executor;
+        this.slow = slow;
         this.freeBytes = new AtomicLong(incompleteBytes);
+        this.bytesForWriters = incompleteBytes / 2;
     }
 
     /** Starts the timer of an endpoint. Messages that have arrived in part may take a quarter of the heap. */
@@ -52,18 +60,24 @@ public final class Links implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         };
+        ExecutorService pool = pool(THREADS, daemons);
+        ExecutorService slow = pool(SLOW_THREADS, daemons);
+        Links links = new Links(endpoint, pool, slow, Runtime.getRuntime().maxMemory() / 4);
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(daemons);
+        links.threads = List.of(timer, pool, slow);
+        long millis = 1000 / TICKS_A_SECOND;
+        var unused = timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
+        return links;
+    }
+
+    private static ExecutorService pool(int size, ThreadFactory daemons) {
         ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(THREADS, THREADS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons);
+                new ThreadPoolExecutor(size, size, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons);
         pool.allowCoreThreadTimeOut(true);
         // A socket that closes after the server has stopped must still end its session.
         pool.setRejectedExecutionHandler(
                 (task, stopped) -> daemons.newThread(task).start());
-        Links links = new Links(endpoint, pool, Runtime.getRuntime().maxMemory() / 4);
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(daemons);
-        links.threads = List.of(timer, pool);
-        long millis = 1000 / TICKS_A_SECOND;
-        var unused = timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
-        return links;
+        return pool;
     }
 
     /** Returns the link for a socket that has just opened. {@link Link#open} starts its session. */
@@ -87,8 +101,9 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    boolean reserve(long bytes) {
-        return freeBytes.getAndUpdate(free -> free < bytes ? free : free - bytes) >= bytes;
+    boolean reserve(long bytes, boolean isWriter) {
+        long needed = isWriter ? bytes : bytes + bytesForWriters;
+        return freeBytes.getAndUpdate(free -> free < needed ? free : free - bytes) >= needed;
     }
 
     void release(long bytes) {

@@ -21,8 +21,9 @@ final class LinkTest {
     private static final int LIMIT = 1 << 20;
 
     private final Queue<Runnable> later = new ArrayDeque<>();
+    private final Queue<Runnable> slow = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
-    private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
+    private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, slow::add, LIMIT);
 
     private final class Client implements Wire {
         final List<String> saw = new ArrayList<>();
@@ -53,6 +54,16 @@ final class LinkTest {
             @Override
             public int maxMessageBytes() {
                 return LIMIT;
+            }
+
+            @Override
+            public boolean mayWrite() {
+                return !name.equals("reader");
+            }
+
+            @Override
+            public boolean isSlow(byte[] message) {
+                return name.equals("newcomer");
             }
 
             @Override
@@ -157,6 +168,34 @@ final class LinkTest {
 
         assertEquals(List.of("close 1013"), second.saw);
         assertEquals(List.of("typist sent 20", "second closed", "first closed", "typist sent " + LIMIT), sessions);
+    }
+
+    @Test
+    void readersLeaveHalfOfTheMemoryToWriters() {
+        Client first = new Client("reader");
+        Client second = new Client("reader");
+        first.link.receive(ByteBuffer.allocate(LIMIT / 2), false);
+        second.link.receive(ByteBuffer.allocate(LIMIT / 4), false);
+        new Client("writer").link.receive(ByteBuffer.allocate(LIMIT / 2), true);
+        pass(0);
+
+        assertEquals(List.of(), first.saw);
+        assertEquals(List.of("close 1013"), second.saw);
+        assertEquals(List.of("writer sent " + LIMIT / 2, "reader closed"), sessions);
+    }
+
+    @Test
+    void aSlowMessageWaitsForAnotherThread_butNotForEver() {
+        new Client("newcomer").link.receive(ByteBuffer.allocate(1), true, () -> sessions.add("next"));
+        new Client("newcomer").link.receive(ByteBuffer.allocate(2), true, () -> {});
+        assertEquals(List.of(), sessions);
+        slow.remove().run();
+        assertEquals(List.of("newcomer sent 1", "next"), sessions);
+
+        sessions.clear();
+        pass(Link.SILENT_SECONDS + 1);
+        slow.remove().run();
+        assertEquals(List.of("newcomer closed", "newcomer closed"), sessions);
     }
 
     @Test

@@ -18,6 +18,9 @@ final class EditorSocket implements SocketSession {
     /* Above this, a browser counts as slow. */
     private static final int READY_BYTES = 256 << 10;
 
+    /* what surrounds a state vector in its message */
+    private static final int ENVELOPE_BYTES = 8 << 10;
+
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final YEditors editors;
@@ -40,9 +43,23 @@ final class EditorSocket implements SocketSession {
         return connection.queuedBytes() < READY_BYTES;
     }
 
+    /* A reader's limit is that of a writer: it may have edits from before, and sends them each time it connects. */
     @Override
     public int maxMessageBytes() {
-        return editors.rooms.limits.messageBytes();
+        YLimits limits = editors.rooms.limits;
+        return editors.strangers.contains(this)
+                ? Math.min(limits.messageBytes(), limits.metadataBytes() + ENVELOPE_BYTES)
+                : limits.messageBytes();
+    }
+
+    @Override
+    public boolean mayWrite() {
+        return shared != null ? shared.mayWrite() : single != null && single.mayWrite();
+    }
+
+    @Override
+    public boolean isSlow(byte[] message) {
+        return shared != null ? HocuspocusSocket.callsTheApplication(message) : single == null;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.yjs.wire.ByteInput;
@@ -46,6 +47,22 @@ final class HocuspocusSocket {
         this.handshake = handshake;
         this.connection = connection;
         this.admitted = admitted;
+    }
+
+    boolean mayWrite() {
+        return open.values().stream().anyMatch(address -> address.visit.mayWrite());
+    }
+
+    /** Returns whether a message is for the access function or the listener for stateless messages. */
+    static boolean callsTheApplication(byte[] message) {
+        try {
+            ByteInput in = new ByteInput(message);
+            ByteInput unused = in.part();
+            long kind = in.number();
+            return kind == Messages.AUTHENTICATION || kind == Messages.STATELESS;
+        } catch (CorruptDataException pingOrInvalid) {
+            return false;
+        }
     }
 
     void receive(byte[] message) {

@@ -113,6 +113,10 @@ final class Visit {
         }
     }
 
+    boolean mayWrite() {
+        return grant.access() == YAccess.WRITE;
+    }
+
     void receive(long kind, ByteInput in) {
         endIfExpired(editors.rooms.nanoTime.getAsLong()); // the timer may be late
         YSession present = session;

@@ -214,7 +214,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the listener for stateless messages. It is called on the thread of the sender's socket. */
+        /** Sets the listener for stateless messages. Nothing more is read from the sender's socket while it runs. */
         public Builder onStateless(Consumer<? super YMessage> listener) {
             onStateless = Objects.requireNonNull(listener, "listener");
             return this;

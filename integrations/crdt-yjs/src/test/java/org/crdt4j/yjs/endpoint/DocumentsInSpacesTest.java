@@ -15,12 +15,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
 import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.history.Revision;
+import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.YDocument;
 import org.junit.jupiter.api.AfterEach;
@@ -287,6 +289,20 @@ final class DocumentsInSpacesTest {
         }
         assertEquals(0, ann.closeCode);
         assertEquals(YSession.RECONNECT, stranger.closeCode);
+    }
+
+    @Test
+    void largeMessages_needAGrant_andOnlyWritersGetAllTheMemory() {
+        YEditors editors = start(YEditors.builder(first.spaces()).access(request -> switch (request.token()) {
+            case "ann" -> YGrant.write("ann");
+            case "bob" -> YGrant.read("bob");
+            default -> YGrant.none();
+        }));
+        List<SocketSession> sockets = Stream.of("ann", "bob", "eve")
+                .map(user -> new Page(editors, "notes", user).session)
+                .toList();
+        assertEquals(List.of(18, 18, 2), sockets.stream().map(each -> each.maxMessageBytes() >> 20).toList());
+        assertEquals(List.of(true, false, false), sockets.stream().map(SocketSession::mayWrite).toList());
     }
 
     @Test

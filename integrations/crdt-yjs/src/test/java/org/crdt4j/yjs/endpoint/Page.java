@@ -23,6 +23,7 @@ final class Page implements SocketConnection {
     final Map<Long, String> present = new TreeMap<>();
     final List<String> events = new ArrayList<>();
     final Queue<byte[]> arrived = new ConcurrentLinkedQueue<>();
+    SocketSession session;
     String token;
     int unsynced;
     boolean isSynced;
@@ -33,7 +34,6 @@ final class Page implements SocketConnection {
     private final List<byte[]> queued = new ArrayList<>();
     private boolean isOffline;
     private YEditors editors;
-    private SocketSession session;
 
     Page(YEditors editors, String name, String token) {
         this.name = name;
