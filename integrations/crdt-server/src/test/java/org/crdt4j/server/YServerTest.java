@@ -96,18 +96,19 @@ final class YServerTest {
     }
 
     @Test
-    void userWhoReconnects_isSeenAgain_withANewClock() throws Exception {
+    void userWhoReconnects_seesIdleUsers_andIsSeenAgainWithANewClock() throws Exception {
         js.run("ann = websocket('3.1', url, 'notes', { token: 'of-ann' }), ann.name('Ann')");
         js.run("bob = hocuspocus(socket(url), 'notes', { token: 'of-bob' }), bob.name('Bob')");
-        js.run("carol = websocket('3.1', url, 'notes', { token: 'of-bob' })");
-        js.until("carol.users() === 'Ann,Bob'");
-        js.run("[ann, bob].forEach(each => clearInterval(each.provider.awareness._checkInterval))");
+        js.run("carol = websocket('3.1', url, 'notes', { token: 'of-bob' }), carol.name('Carol')");
+        js.run("allMeet = () => [ann, bob, carol].every(each => each.users() === 'Ann,Bob,Carol'), 0");
+        js.until("allMeet()");
+        js.run("[ann, bob, carol].forEach(each => clearInterval(each.provider.awareness._checkInterval))");
         js.run("clocks = () => [ann, bob].map(each => carol.provider.awareness.meta.get(each.doc.clientID).clock)");
         js.run("before = clocks(), ann.provider.shouldConnect = false, ann.provider.ws.terminate()");
         js.run("line = bob.provider.configuration.websocketProvider, line.disconnect()");
-        js.until("carol.users() === '' && line.status === 'disconnected'"); // before that, connect() does nothing
+        js.until("carol.users() === 'Carol' && line.status === 'disconnected'"); // before that, connect() does nothing
         js.run("ann.provider.connect(), line.connect(), 0");
-        js.until("carol.users() === 'Ann,Bob' && clocks().every((clock, index) => clock > before[index])");
+        js.until("allMeet() && clocks().every((clock, index) => clock > before[index])");
     }
 
     @Test

@@ -2,16 +2,26 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The awareness state of a client: the name, colour and cursor of its user.
  *
  * @param clock increases with each new state of the client
  * @param json the state as JSON; {@code null} when the user has left
+ * @param sender null if it comes from another node of a replica
  */
-record ClientState(long clock, String json) {
+record ClientState(long clock, String json, @Nullable Sender sender) {
+
+    /** The user whose connection has sent a state. */
+    record Sender(@Nullable Object user, boolean isWriter) {}
 
     static final ClientState UNKNOWN = new ClientState(0, "null");
+
+    ClientState(long clock, String json) {
+        this(clock, json, null);
+    }
 
     static ClientState of(Map.Entry<Long, String> entry) {
         return new ClientState(entry.getKey(), entry.getValue());
@@ -26,7 +36,18 @@ record ClientState(long clock, String json) {
      * clock.
      */
     ClientState gone() {
-        return new ClientState(clock, UNKNOWN.json);
+        return new ClientState(clock, UNKNOWN.json, sender);
+    }
+
+    ClientState from(Sender newSender) {
+        return new ClientState(clock, json, newSender);
+    }
+
+    /** A reader cannot speak for other users, nor for those who are not known here. */
+    boolean mayReplace(ClientState before) {
+        return sender == null
+                || sender.isWriter
+                || (before.sender != null && Objects.equals(sender.user, before.sender.user));
     }
 
     boolean isNewerThan(ClientState before) {

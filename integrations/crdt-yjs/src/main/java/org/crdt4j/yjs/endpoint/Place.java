@@ -16,8 +16,8 @@ interface Place {
     /** Returns whether the document has what is stored elsewhere. Until then no browser is told that it is synchronised. */
     boolean isLoaded();
 
-    /** Returns whether the space around the document was ever deleted. */
-    boolean wasDeleted();
+    /** Returns how often the space around the document was deleted. */
+    int deletions();
 
     /** Returns the close code for the browsers once this place can store nothing more; 0 until then. */
     int closeCode();
@@ -33,6 +33,9 @@ interface Place {
 
     /** Sends the states of this process's clients to the others, at once or a moment later. */
     void share(Map<Long, ClientState> news);
+
+    /** Asks the other processes for {@link Renewals}, if there is a way to. */
+    default void askForRenewal() {}
 
     /** Does what is due. */
     void resume();

@@ -20,6 +20,7 @@ final class Presence {
     private static final int REMEMBERED = 1_000;
 
     private final int maxBytes;
+    private final Introductions introductions;
     private final Map<Long, Entry> entries = new HashMap<>();
     private final Map<YSession, Member> members = new HashMap<>();
     private final Map<Long, Departure> departed = new LinkedHashMap<>();
@@ -30,11 +31,22 @@ final class Presence {
 
     private record Departure(long clock, long number) {}
 
+    /** Hears of the first message of a browser. */
+    interface Introductions {
+
+        /** @param isKnown whether the client is or has been here */
+        void introduced(YSession session, long client, boolean isKnown);
+    }
+
     private static final class Member {
         final YSession session;
         final long departuresBefore;
         long bytes;
         boolean hasSpoken;
+
+        /* the browser's own client; it may also speak for other tabs */
+        @Nullable
+        Long client;
 
         Member(YSession session, long departuresBefore) {
             this.session = session;
@@ -43,7 +55,8 @@ final class Presence {
     }
 
     /** @param maxBytes the size of all states of one connection */
-    Presence(int maxBytes) {
+    Presence(int maxBytes, Introductions introductions) {
+        this.introductions = introductions;
         this.maxBytes = maxBytes;
     }
 
@@ -65,6 +78,13 @@ final class Presence {
         Map<Long, ClientState> sent = Messages.statesOf(new ByteInput(update));
         boolean isIntroduction = !sender.hasSpoken && sent.size() == 1; // a browser begins with its own state
         sender.hasSpoken = true;
+        if (isIntroduction) {
+            Long own = sent.keySet().iterator().next();
+            sender.client = own;
+            introductions.introduced(session, own, entries.containsKey(own) || departed.containsKey(own));
+        }
+        ClientState.Sender user = session.sender();
+        sent.replaceAll((client, state) -> state.from(user));
         sent.entrySet().removeIf(each -> !isNews(each.getKey(), each.getValue(), sender, isIntroduction));
         sent.values().forEach(state -> Json.read(state.json())); // invalid JSON would throw in every other browser
         Map<Long, ClientState> news = new HashMap<>();
@@ -92,10 +112,11 @@ final class Presence {
         } else if (before == null) {
             Departure left = departed.get(client);
             return left == null || state.clock() > left.clock || left.number <= sender.departuresBefore;
-        } else if (before.member != null && !sender.session.maySucceed(before.member.session)) {
+        } else if (before.member != sender && !state.mayReplace(before.state)) {
             return false;
         }
-        return state.clock() > before.state.clock() || (isIntroduction && state.equals(before.state));
+        return state.clock() > before.state.clock()
+                || (isIntroduction && state.clock() == before.state.clock() && state.json().equals(before.state.json()));
     }
 
     private static long bytesOf(ClientState state) {
@@ -129,7 +150,7 @@ final class Presence {
         Map<Long, ClientState> news = new HashMap<>();
         states.forEach((client, state) -> {
             Entry before = entries.get(client);
-            if (before == null ? state.isGone() : !state.isNewerThan(before.state)) {
+            if (before == null ? state.isGone() : !state.isNewerThan(before.state) || !state.mayReplace(before.state)) {
                 return;
             }
             if (before != null && before.member != null && state.isGone()) {
@@ -153,6 +174,17 @@ final class Presence {
         });
         gone.forEach((client, state) -> put(client, state, null));
         return gone;
+    }
+
+    /** Returns for each browser here the removal of its own client, which makes it raise its clock. */
+    Map<YSession, Map<Long, ClientState>> removals() {
+        Map<YSession, Map<Long, ClientState>> removals = new HashMap<>();
+        entries.forEach((client, entry) -> {
+            if (entry.member != null && client.equals(entry.member.client)) {
+                removals.put(entry.member.session, Map.of(client, entry.state.gone()));
+            }
+        });
+        return removals;
     }
 
     /** Returns the states of all clients. */

@@ -35,8 +35,8 @@ final class ReplicaPlace implements Place {
     }
 
     @Override
-    public boolean wasDeleted() {
-        return false;
+    public int deletions() {
+        return 0;
     }
 
     @Override

@@ -23,6 +23,7 @@ final class Room {
     final Rooms rooms;
     final ReplicatedYDocument document;
     final Growth growth;
+    final Renewals renewals;
     final List<YSession> sessions = new CopyOnWriteArrayList<>();
     private final Presence presence;
     private final Outbox outbox;
@@ -41,7 +42,8 @@ final class Room {
         this.place = place;
         this.rooms = rooms;
         this.forget = forget;
-        this.presence = new Presence(rooms.limits.awarenessBytes());
+        this.presence = new Presence(rooms.limits.awarenessBytes(), this::introduced);
+        this.renewals = new Renewals(rooms.nanoTime.getAsLong(), place::askForRenewal);
         long waiting = (long) WAITING_MESSAGES * Math.max(rooms.limits.messageBytes(), 8 << 20);
         this.outbox = new Outbox(waiting, () -> end(place.closeCode() == 0 ? YSession.RECONNECT : place.closeCode()));
         this.changes =
@@ -74,7 +76,25 @@ final class Room {
 
     /** Returns whether a browser may hold a copy of a deleted document of this name. */
     boolean followsADeletion() {
-        return document.generation() > 0 || place.wasDeleted();
+        return document.generation() > 0 || place.deletions() > 0;
+    }
+
+    /** Returns whether this process has seen a client open the present document, after the last deletion. */
+    boolean hasAdmitted(long client) {
+        return rooms.newcomers.contains(newcomer(client));
+    }
+
+    private Newcomers.Client newcomer(long client) {
+        return new Newcomers.Client(name, place.deletions(), document.generation(), client);
+    }
+
+    private void introduced(YSession session, long client, boolean isKnown) {
+        if (isKnown || session.hasCopy()) {
+            renewals.browserReturned();
+        }
+        if (followsADeletion() && session.isAdmitted()) {
+            rooms.newcomers.add(newcomer(client));
+        }
     }
 
     private void changed(YChange change) {
@@ -117,6 +137,16 @@ final class Room {
         }
         sendToBrowsers(news);
         place.share(contradicted);
+    }
+
+    void renewPresenceIfDue(long now) {
+        if (renewals.takeDue(now, sessions.size())) {
+            Map<YSession, Map<Long, ClientState>> removals;
+            synchronized (presence) {
+                removals = presence.removals();
+            }
+            removals.forEach(YSession::renew);
+        }
     }
 
     /** The states of all clients. */

@@ -16,6 +16,7 @@ final class Rooms {
 
     final YLimits limits;
     final LongSupplier nanoTime;
+    final Newcomers newcomers = new Newcomers();
 
     /** Set before the first room is opened. */
     volatile boolean isKeepingDeleted;
@@ -95,6 +96,10 @@ final class Rooms {
 
     void resume() {
         open.removeIf(room -> !room.resume());
+    }
+
+    void renewPresence(long now) {
+        open.forEach(room -> room.renewPresenceIfDue(now));
     }
 
     void closed(Room room) {

@@ -3,6 +3,7 @@ package org.crdt4j.yjs.endpoint;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -14,7 +15,7 @@ import org.crdt4j.yjs.wire.ByteOutput;
  * Shares awareness between the processes that have a space open, by signals. Cursors are sent only while another process is known to listen,
  * so a document that is open at one process costs a signal every 15 seconds. Thread-safe.
  *
- * <p>A signal is its kind, then an awareness update or, for a stateless message, a string.
+ * <p>A signal is its kind, then states with their senders or, for a stateless message, a string.
  */
 final class SignalledPresence {
 
@@ -23,6 +24,9 @@ final class SignalledPresence {
 
     static final int STATES = 1;
     static final int STATELESS = 2;
+
+    /** A browser has returned to the sender, and needs newer states. */
+    static final int RENEW = 3;
 
     static final long BEAT_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long LEASE_NANOS = SharedPresence.LEASE.toNanos();
@@ -59,13 +63,18 @@ final class SignalledPresence {
         signal(HELLO, own);
     }
 
+    void askForRenewal() {
+        signals.accept(new byte[] {RENEW});
+    }
+
     /** Takes a signal of another process. */
     void take(int kind, ByteInput in) {
-        Map<Long, ClientState> states = Messages.statesOf(in);
+        Map<Long, ClientState> states = read(in);
         synchronized (this) {
             long now = nanoTime.getAsLong();
             boolean wasAlone = now - aloneFrom >= 0;
             aloneFrom = now + LEASE_NANOS;
+            states.entrySet().removeIf(each -> isForged(each.getKey(), each.getValue()));
             states.forEach((client, state) -> {
                 if (state.isGone()) {
                     others.remove(client);
@@ -79,6 +88,13 @@ final class SignalledPresence {
             }
         }
         listener.accept(states);
+    }
+
+    /* The other process may not have known yet whose client it is. */
+    private boolean isForged(long client, ClientState state) {
+        Heard heard = others.get(client);
+        ClientState before = own.getOrDefault(client, heard == null ? null : heard.state);
+        return before != null && !state.mayReplace(before);
     }
 
     synchronized void send(Map<Long, ClientState> news) {
@@ -133,9 +149,29 @@ final class SignalledPresence {
         }
     }
 
+    private static byte[] write(int kind, Map<Long, ClientState> states) {
+        ByteOutput out = new ByteOutput().octet(kind).number(states.size());
+        states.forEach((client, state) -> {
+            ClientState.Sender sender = Objects.requireNonNull(state.sender());
+            out.number(client).number(state.clock()).string(state.json());
+            out.string(String.valueOf(sender.user())).octet(sender.isWriter() ? 1 : 0);
+        });
+        return out.toBytes();
+    }
+
+    private static Map<Long, ClientState> read(ByteInput in) {
+        Map<Long, ClientState> states = new HashMap<>();
+        for (int left = in.size(); left > 0; left--) {
+            states.put(
+                    in.number(),
+                    new ClientState(in.number(), in.string(), new ClientState.Sender(in.string(), in.octet() == 1)));
+        }
+        return states;
+    }
+
     /* Many states take several signals. One that is too large by itself stays at this process. */
     private void signal(int kind, Map<Long, ClientState> states) {
-        byte[] data = new ByteOutput().octet(kind).raw(Messages.states(states)).toBytes();
+        byte[] data = write(kind, states);
         if (data.length <= Seats.MAX_SIGNAL_BYTES) {
             signals.accept(data);
         } else if (states.size() == 1) {

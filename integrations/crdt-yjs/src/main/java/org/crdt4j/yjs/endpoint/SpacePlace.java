@@ -42,8 +42,8 @@ final class SpacePlace implements Place {
     }
 
     @Override
-    public boolean wasDeleted() {
-        return seat.generation() > 0;
+    public int deletions() {
+        return seat.generation();
     }
 
     @Override
@@ -75,6 +75,11 @@ final class SpacePlace implements Place {
     @Override
     public void share(Map<Long, ClientState> news) {
         presence.send(news);
+    }
+
+    @Override
+    public void askForRenewal() {
+        presence.askForRenewal();
     }
 
     @Override

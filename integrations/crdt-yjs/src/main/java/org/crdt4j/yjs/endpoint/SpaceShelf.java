@@ -54,6 +54,8 @@ final class SpaceShelf implements Shelf {
                 presence.take(kind, in);
             } else if (kind == SignalledPresence.STATELESS && room != null) {
                 room.broadcast(in.string());
+            } else if (kind == SignalledPresence.RENEW && room != null) {
+                room.renewals.askedByOthers();
             }
         } catch (CorruptDataException damaged) {
             YSession.LOGGER.log(Level.DEBUG, "a signal of another process is ignored", damaged);

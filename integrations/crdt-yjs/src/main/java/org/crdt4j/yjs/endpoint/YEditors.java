@@ -112,6 +112,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     public void tick() {
         rooms.resume();
         long now = rooms.nanoTime.getAsLong();
+        rooms.renewPresence(now);
         visits.forEach(visit -> visit.tick(now));
         strangers.forEach(socket -> socket.tick(now));
     }

@@ -62,6 +62,7 @@ public final class YSession implements AutoCloseable {
     /* False until it is known that the browser has no copy of a deleted document of this name. */
     private volatile boolean isAdmitted;
     private volatile boolean hasAsked;
+    private volatile boolean hasCopy;
 
     /* The receipts that the browser's next answer earns: that for the answer itself, and those of refused updates, which it includes. */
     private final AtomicInteger owed = new AtomicInteger();
@@ -128,9 +129,18 @@ public final class YSession implements AutoCloseable {
         }
     }
 
-    /** Returns whether this session may take a client over from another. A reader cannot speak for other users. */
-    boolean maySucceed(YSession other) {
-        return editor.access == YAccess.WRITE || Objects.equals(editor.user, other.editor.user);
+    boolean isAdmitted() {
+        return isAdmitted;
+    }
+
+    /** Returns whether the browser had some of the document when it asked for the rest. */
+    boolean hasCopy() {
+        return hasCopy;
+    }
+
+    ClientState.Sender sender() {
+        Editor present = editor;
+        return new ClientState.Sender(present.user, present.access == YAccess.WRITE);
     }
 
     /**
@@ -187,7 +197,7 @@ public final class YSession implements AutoCloseable {
     }
 
     /* A browser that hears of its own removal raises its clock. Otherwise the others would ignore it for up to 15 seconds. */
-    private void renew(Map<Long, ClientState> stale) {
+    void renew(Map<Long, ClientState> stale) {
         if (!stale.isEmpty()) {
             outlet.send(Messages.presence(stale));
             if (protocol == Protocol.HOCUSPOCUS) { // y-websocket sends the new state unasked
@@ -220,6 +230,7 @@ public final class YSession implements AutoCloseable {
         }
         boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
         hasAsked = true;
+        hasCopy = stateVector.length > 1;
         owed.set(1); // as the provider sets its count of unsynchronised changes
         countsFrom = protocol == Protocol.HOCUSPOCUS && stateVector.length <= LONGEST_KEPT_REQUEST ? stateVector : null;
         outlet.defer(backlog -> {
@@ -229,11 +240,11 @@ public final class YSession implements AutoCloseable {
         outlet.resume(isUrgent);
     }
 
-    /* A copy of the present document shares a client with it; a copy of a deleted one does not. */
+    /* A copy of the present document shares a client with it, or has only edits of newcomers; a copy of a deleted one does not. */
     private boolean admit(Set<Long> clients) {
         Set<Long> known =
                 Messages.clocksOf(room.document.read(YDocument::stateVector)).keySet();
-        isAdmitted = clients.isEmpty() || !Collections.disjoint(clients, known);
+        isAdmitted = clients.stream().allMatch(room::hasAdmitted) || !Collections.disjoint(clients, known);
         return isAdmitted;
     }
 

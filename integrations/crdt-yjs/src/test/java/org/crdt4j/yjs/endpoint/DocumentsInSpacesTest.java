@@ -158,6 +158,46 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    void readerAtAnotherProcess_movesOnlyItsOwnCursor() {
+        YEditors madrid = start(YEditors.builder(processes.start().spaces()).access(request -> YGrant.read(request.token())));
+        Page ann = open(dublin, "ann");
+        Page bob = open(dublin, "bob");
+        ann.say(7, 1, "\"Ann\"");
+        bob.say(8, 1, "\"Bob\"");
+        Line.Held answer = first.line().holdBefore("signal");
+        Page eve = open(madrid, "eve");
+        eve.say(7, 100, "\"before Madrid knows of Ann\"");
+        answer.resume();
+        eve.until(() -> eve.present.containsKey(8L));
+        eve.say(8, 100, "\"after it knows of Bob\"");
+        assertEquals("\"Bob\"", eve.read().present.get(8L));
+
+        Page moved = open(madrid, "bob");
+        moved.say(9, 1, "{}"); // otherwise all are asked to renew their states
+        moved.say(8, 2, "\"moved\"");
+        now.addAndGet(SharedPresence.PAUSE_NANOS);
+        madrid.tick();
+        ann.until(() -> !"\"Bob\"".equals(ann.present.get(8L)));
+        assertEquals(Map.of(7L, "\"Ann\"", 8L, "\"moved\"", 9L, "{}"), ann.present);
+    }
+
+    @Test
+    void browserThatReturns_makesIdleUsersAtAllProcessesRenewTheirStates() {
+        Page ann = open(dublin, "ann");
+        ann.say(7, 1, "\"Ann\"");
+        YEditors madrid = editors(processes.start());
+        Page bob = open(madrid, "bob");
+        bob.type("Hello");
+        bob.saved().say(8, 1, "\"Bob\"");
+        assertEquals(List.of("read-write"), bob.read().events);
+        bob.connect(madrid);
+        bob.say(8, 1, "\"Bob\"");
+        bob.saved();
+        ann.until(() -> ann.events.contains("asked for awareness"));
+        assertFalse(ann.present.containsKey(7L), "its own removal makes a browser raise its clock");
+    }
+
+    @Test
     void cursorAtOneProcess_sendsNoSignals() {
         Page ann = open(dublin, "ann");
         for (int clock = 1; clock <= 20; clock++) {
@@ -247,6 +287,26 @@ final class DocumentsInSpacesTest {
         ann.connect(dublin);
         ann.until(() -> ann.events.contains("closed: the document was deleted"));
         assertEquals("", open(dublin, "bob").text());
+    }
+
+    @Test
+    void pageThatOpenedANameAfterItsDeletion_keepsItsOfflineEdits_untilTheNextOne() {
+        Processes.stored(first.space(SPACE), first.space(SPACE).counter("n")::increment);
+        first.space(SPACE).delete();
+        Page ann = open(dublin, "ann");
+        ann.say(7, 1, "{}");
+        ann.leave();
+        YDocument offline = new YDocument(7);
+        offline.text("notes").insert(0, "Hello");
+        ann.document.apply(offline.encode());
+        ann.connect(dublin);
+        assertFalse(ann.read().events.contains("closed: the document was deleted"));
+        ann.saved().leave();
+        assertEquals("Hello", text(dublin));
+
+        first.space(SPACE).delete();
+        ann.connect(dublin);
+        assertTrue(ann.read().events.contains("closed: the document was deleted"));
     }
 
     @Test

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Says when the browsers of a room are to renew their awareness. One that loses its connection forgets the states of the others, but not
+ * their clocks. So after it has returned, it ignores idle users until they raise theirs, which they do only every 15 seconds. Thread-safe.
+ */
+final class Renewals {
+
+    /* Each browser's state goes to all the others, so the pause grows with their number. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_NANOS_A_BROWSER = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final Runnable askOthers;
+
+    /* guarded by this */
+    private boolean isWanted;
+    private boolean isWantedElsewhere;
+    private long earliest;
+
+    Renewals(long now, Runnable askOthers) {
+        this.earliest = now;
+        this.askOthers = askOthers;
+    }
+
+    synchronized void browserReturned() {
+        isWanted = true;
+        isWantedElsewhere = true;
+    }
+
+    synchronized void askedByOthers() {
+        isWanted = true;
+    }
+
+    /** Returns whether it is time for a renewal here. The other processes are then asked too, unless they have asked for it. */
+    synchronized boolean takeDue(long now, int browsers) {
+        if (!isWanted || now - earliest < 0) {
+            return false;
+        }
+        if (isWantedElsewhere) {
+            askOthers.run();
+        }
+        isWanted = false;
+        isWantedElsewhere = false;
+        earliest = now + PAUSE_NANOS + PAUSE_NANOS_A_BROWSER * browsers;
+        return true;
+    }
+}
