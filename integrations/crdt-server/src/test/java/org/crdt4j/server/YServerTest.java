@@ -151,7 +151,8 @@ final class YServerTest {
     void accessFunctionThatHangs_holdsUpNobodyWhoIsEditing() throws Exception {
         js.run("ann = hocuspocus(socket(url), 'notes', { token: 'of-ann' }), await ann.saved()");
         // Jetty has 200 threads.
-        js.run("crowd = Array.from({ length: 220 }, () => hocuspocus(socket(url), 'notes', { token: 'slow', awareness: null }))");
+        js.run(
+                "crowd = Array.from({ length: 220 }, () => hocuspocus(socket(url), 'notes', { token: 'slow', awareness: null }))");
         js.until("crowd.every(each => each.provider.unsyncedChanges)"); // each has sent its token
         js.run("ann.type('Hello'), await ann.saved()");
         slowAnswer.complete(YGrant.read("bob"));

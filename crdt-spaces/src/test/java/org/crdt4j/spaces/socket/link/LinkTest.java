@@ -23,7 +23,8 @@ final class LinkTest {
     private final Queue<Runnable> later = new ArrayDeque<>();
     private final Queue<Runnable> slow = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
-    private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, slow::add, LIMIT);
+    private final Links links =
+            new Links((handshake, connection) -> session(handshake.path()), later::add, slow::add, LIMIT);
 
     private final class Client implements Wire {
         final List<String> saw = new ArrayList<>();

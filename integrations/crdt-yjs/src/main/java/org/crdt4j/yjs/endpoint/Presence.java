@@ -34,7 +34,7 @@ final class Presence {
     /** Hears of the first message of a browser. */
     interface Introductions {
 
-        /** @param isKnown whether the client is or has been here */
+        /** Takes its client, which is known if it is or has been here. */
         void introduced(YSession session, long client, boolean isKnown);
     }
 
@@ -116,7 +116,9 @@ final class Presence {
             return false;
         }
         return state.clock() > before.state.clock()
-                || (isIntroduction && state.clock() == before.state.clock() && state.json().equals(before.state.json()));
+                || (isIntroduction
+                        && state.clock() == before.state.clock()
+                        && state.json().equals(before.state.json()));
     }
 
     private static long bytesOf(ClientState state) {

@@ -159,7 +159,8 @@ final class DocumentsInSpacesTest {
 
     @Test
     void readerAtAnotherProcess_movesOnlyItsOwnCursor() {
-        YEditors madrid = start(YEditors.builder(processes.start().spaces()).access(request -> YGrant.read(request.token())));
+        YEditors madrid =
+                start(YEditors.builder(processes.start().spaces()).access(request -> YGrant.read(request.token())));
         Page ann = open(dublin, "ann");
         Page bob = open(dublin, "bob");
         ann.say(7, 1, "\"Ann\"");
@@ -361,8 +362,12 @@ final class DocumentsInSpacesTest {
         List<SocketSession> sockets = Stream.of("ann", "bob", "eve")
                 .map(user -> new Page(editors, "notes", user).session)
                 .toList();
-        assertEquals(List.of(18, 18, 2), sockets.stream().map(each -> each.maxMessageBytes() >> 20).toList());
-        assertEquals(List.of(true, false, false), sockets.stream().map(SocketSession::mayWrite).toList());
+        assertEquals(
+                List.of(18, 18, 2),
+                sockets.stream().map(each -> each.maxMessageBytes() >> 20).toList());
+        assertEquals(
+                List.of(true, false, false),
+                sockets.stream().map(SocketSession::mayWrite).toList());
     }
 
     @Test
