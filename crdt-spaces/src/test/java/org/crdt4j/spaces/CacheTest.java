@@ -144,7 +144,8 @@ final class CacheTest {
         });
         CompletableFuture<Void> first = CompletableFuture.runAsync(() -> use("a"), task -> new Thread(task).start());
         until(() -> cache.bytes() == 90);
-        CompletableFuture<Void> second = CompletableFuture.runAsync(() -> use("b"), task -> new Thread(task).start());
+        CompletableFuture<Value> second =
+                CompletableFuture.supplyAsync(() -> cache.acquire("b"), task -> new Thread(task).start());
         until(() -> cache.bytes() == 120);
         assertFalse(second.isDone());
 
