@@ -208,29 +208,32 @@ public final class ReplicaLog {
 
     /**
      * Returns what a server lacks, for its {@link #receiveWhole}. These are the changes as they were made if they are still known. Otherwise they
-     * are made of the present state, and a transaction may then be spread over several parts.
+     * are made of the present state. A transaction is spread over several parts only if that exceeds {@code wholeBytes}.
      *
      * <p>This may make events: it gives the present time to unsent writes from the future, and numbers the parts of a large state. So send
      * the parts only once all events so far are stored. The replica should have an endless retention, since it forgets the removals of an object
      * that it drops.
      *
      * @param seen the version of the server
-     * @param maxBytes the size of a part, at least 1,024. It is exceeded only by what cannot be divided: one value, the names of the removed
-     *     elements of a sequence, or the state of an operation-based object
+     * @param maxBytes the size of a part, at least 1,024.
+     * @param wholeBytes the size up to which a part grows to keep transactions whole. It is exceeded only by what cannot be divided: one value,
+     *     the names of the removed elements of a sequence, or the state of an operation-based object
      * @param stored supplies the messages of the replica's own log, oldest first, or none; called under the lock, and only if the recent
      *     changes in memory do not suffice
      * @return the parts, to be received in this order; each is an upload of its own. Empty if there is nothing to send
      */
-    public List<byte[]> upload(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
+    public List<byte[]> upload(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
         if (maxBytes < LEAST_PART_BYTES) {
             throw new IllegalArgumentException("a part needs at least " + LEAST_PART_BYTES + " bytes: " + maxBytes);
         }
-        return lock.changing(() -> uploads.since(state.received().complete(seen), maxBytes, stored));
+        int most =
+                Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
+        return lock.changing(() -> uploads.since(state.received().complete(seen), maxBytes, most, stored));
     }
 
     /** Like the other form, for a replica whose own log is not at hand. */
     public List<byte[]> upload(VersionVector seen, int maxBytes) {
-        return upload(seen, maxBytes, List::of);
+        return upload(seen, maxBytes, maxBytes, List::of);
     }
 
     /**

@@ -152,7 +152,7 @@ class UploadTest {
         reloaded.onPush(stored::add);
         reloaded.text("paper").insert(9_000, "y");
 
-        assertShort(ReplicaLog.of(resumed(reloaded)).upload(server.version(), LARGE, () -> stored));
+        assertShort(ReplicaLog.of(resumed(reloaded)).upload(server.version(), LARGE, LARGE, () -> stored));
         assertShort(upload(reloaded, LARGE));
         assertEquals(List.of(), upload(reloaded, LARGE));
     }
@@ -184,7 +184,11 @@ class UploadTest {
                 Replica device = devices[index];
                 int most = random.nextBoolean() ? PART : LARGE;
                 List<byte[]> parts = ReplicaLog.of(device)
-                        .upload(hub.version(), most, () -> random.nextBoolean() ? stored.get(index) : List.of());
+                        .upload(
+                                hub.version(),
+                                seed % 2 == 0 ? most : PART,
+                                most,
+                                () -> random.nextBoolean() ? stored.get(index) : List.of());
                 assertTrue(parts.stream().allMatch(part -> part.length <= Math.max(most, 4 * PART)), "seed " + seed);
                 send(
                         parts.subList(0, isEnd ? parts.size() : random.nextInt(parts.size() + 1)),

@@ -56,6 +56,10 @@ public final class PushJoin {
                 : new Message.AtomicPush(origin, first, last, List.copyOf(parts));
     }
 
+    static long sizeOf(List<Message.AnyPush> pushes) {
+        return pushes.stream().mapToLong(PushJoin::sizeOf).sum();
+    }
+
     /** Returns an upper bound for the encoded size of a push. */
     static long sizeOf(Message.AnyPush push) {
         long bytes = PART_BYTES;

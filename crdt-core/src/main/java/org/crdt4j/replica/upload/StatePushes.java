@@ -38,20 +38,20 @@ final class StatePushes {
     private final ReplicaState state;
     private final Updates updates;
     private final VersionVector seen;
-    private final int maxBytes;
     private final Codec codec;
-    private final Codec partCodec;
     private final List<Source<?, ?, ?>> sources = new ArrayList<>();
     private final List<Message.AnyPush> pushes = new ArrayList<>();
     private final Map<ReplicaId, Long> reached = new HashMap<>();
+    private int maxBytes;
+    private Codec partCodec;
 
-    StatePushes(ReplicaState state, Updates updates, VersionVector seen, int maxBytes) {
+    StatePushes(ReplicaState state, Updates updates, VersionVector seen) {
         this.state = state;
         this.updates = updates;
         this.seen = seen;
-        this.maxBytes = maxBytes;
+
         codec = state.codec().plain();
-        partCodec = codec.upTo(maxBytes / 2);
+        partCodec = codec;
         for (ObjectEntry<?, ?, ?> entry : state.history().index().since(seen)) {
             if (!ObjectNames.isInternal(entry.name())) {
                 sources.add(Source.of(entry, seen));
@@ -59,13 +59,17 @@ final class StatePushes {
         }
     }
 
-    /** Returns the pushes, in the order in which they can be applied. */
-    List<Message.AnyPush> all() {
-        if (hasOneOrigin()
-                && addWindows(true)
-                && pushes.stream().mapToLong(PushJoin::sizeOf).sum() <= maxBytes) {
+    /**
+     * Returns the pushes, in the order in which they can be applied.
+     *
+     * @param wholeBytes the size of the pushes up to which they need not be divided into parts
+     */
+    List<Message.AnyPush> all(int partBytes, int wholeBytes) {
+        limitTo(wholeBytes);
+        if (hasOneOrigin() && addWindows(true) && PushJoin.sizeOf(pushes) <= wholeBytes) {
             return pushes;
         }
+        limitTo(partBytes);
         pushes.clear();
         reached.clear();
         addWindows(false);
@@ -73,6 +77,11 @@ final class StatePushes {
         sources.forEach(source -> planRest(source, events));
         events.forEach(Runnable::run); // none is made unless all can be encoded
         return pushes;
+    }
+
+    private void limitTo(int bytes) {
+        maxBytes = bytes;
+        partCodec = codec.upTo(bytes / 2);
     }
 
     private boolean hasOneOrigin() {

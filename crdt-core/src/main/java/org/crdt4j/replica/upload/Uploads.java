@@ -13,6 +13,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.CrdtType;
+import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -46,9 +47,10 @@ public final class Uploads {
      * Returns what a server lacks, in parts.
      *
      * @param seen the complete version of the server
+     * @param wholeBytes the size up to which a part grows, so that no transaction is divided
      * @param stored supplies earlier messages of this replica, in the order in which they were applied
      */
-    public List<byte[]> since(VersionVector seen, int maxBytes, Supplier<List<byte[]>> stored) {
+    public List<byte[]> since(VersionVector seen, int maxBytes, int wholeBytes, Supplier<List<byte[]>> stored) {
         CausalContext missing = CausalContext.of(state.version()).minus(CausalContext.of(seen));
         if (missing.isEmpty()) {
             return List.of();
@@ -57,11 +59,24 @@ public final class Uploads {
         if (pushes.isEmpty()) {
             pushes = storedPushes(stored.get(), seen);
         }
-        if (!pushes.isEmpty() && pushes.stream().allMatch(push -> isAcceptable(push, maxBytes))) {
+        if (!pushes.isEmpty() && pushes.stream().allMatch(push -> isAcceptable(push, wholeBytes))) {
             return messages(new PushJoin(state.codec(), types).join(pushes, maxBytes), maxBytes);
         }
         correction.correct(state.history().index().since(seen), author -> missing.max(author) > 0);
-        return messages(new StatePushes(state, updates, seen, maxBytes).all(), maxBytes);
+        return ofState(seen, maxBytes, wholeBytes);
+    }
+
+    /* The state does not tell where transactions end, so it is divided only if it has to be. */
+    private List<byte[]> ofState(VersionVector seen, int maxBytes, int wholeBytes) {
+        List<Message.AnyPush> pushes = new StatePushes(state, updates, seen).all(maxBytes, wholeBytes);
+        if (PushJoin.sizeOf(pushes) <= wholeBytes) {
+            try {
+                return messages(pushes, wholeBytes);
+            } catch (LimitExceededException tooManyItems) {
+                // parts may still pass
+            }
+        }
+        return messages(pushes, maxBytes);
     }
 
     /* returns none unless they are all that is missing */

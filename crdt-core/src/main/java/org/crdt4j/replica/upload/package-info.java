@@ -13,6 +13,7 @@
  * <ul>
  *   <li>An upload has only pushes. Rows claim versions, and pieces wait in memory, so neither is accepted.
  *   <li>An upload continues the version of the server without a gap, and depends on nothing else. So nothing of it waits.
+ *   <li>A part ends only between events. If those are no longer known, all goes in one part if it fits, at the price of its progress.
  *   <li>An event number belongs to one object. The change index relies on that to find what a peer lacks.
  * </ul>
  */

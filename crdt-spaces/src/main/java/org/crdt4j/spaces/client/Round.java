@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class Round {
 
     private static final int PART_BYTES = 256 << 10;
+
+    /* what a request needs beside its upload */
+    private static final int FRAME_BYTES = 1 << 10;
+    private static final int FRAME_BYTES_OF_A_WRITER = 32;
+
     private static final String READ_ONLY = "the user may only read the space";
 
     final Track track;
@@ -66,8 +71,10 @@ final class Round {
             long position = loaded.head().position();
             VersionVector version = loaded.replica().version();
             if (track.mayWrite) {
-                int partBytes = Math.min(PART_BYTES, client.connection.maxMessageBytes() / 4);
-                track.parts.addAll(ReplicaLog.of(loaded.replica()).upload(server, partBytes, loaded::storedMessages));
+                int most = client.connection.maxMessageBytes();
+                int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
+                track.parts.addAll(ReplicaLog.of(loaded.replica())
+                        .upload(server, Math.min(PART_BYTES, most / 4), wholeBytes, loaded::storedMessages));
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(READ_ONLY);
             } else if (!server.covers(version)) {

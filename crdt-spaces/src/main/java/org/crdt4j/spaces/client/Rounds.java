@@ -27,6 +27,9 @@ final class Rounds {
     private static final int NAME_BYTES = 640;
     private static final int STUCK_BEATS = 20;
 
+    /* A large transaction is one message, which gets the time of a slow network. */
+    private static final int LEAST_BYTES_OF_A_BEAT = 64 << 10;
+
     private final Client client;
     private final Set<Track> due = new LinkedHashSet<>();
     private final Map<String, Round> open = new HashMap<>();
@@ -54,9 +57,7 @@ final class Rounds {
 
     /** Begins as many rounds as the server allows. */
     void proceed() {
-        while (!due.isEmpty()
-                && open.size() < Frame.WINDOW
-                && open.values().stream().mapToLong(Round::uploadBytes).sum() < UPLOAD_BYTES) {
+        while (!due.isEmpty() && open.size() < Frame.WINDOW && uploadBytes() < UPLOAD_BYTES) {
             Track track = due.iterator().next();
             due.remove(track);
             if (!track.isLeft && track.pause == null && !open.containsKey(track.space)) {
@@ -122,7 +123,11 @@ final class Rounds {
     /** Counts a beat, and returns whether requests have had no answer for minutes. */
     boolean isStuck() {
         beatsWithoutAnswer = open.isEmpty() && unchecked.isEmpty() ? 0 : beatsWithoutAnswer + 1;
-        return beatsWithoutAnswer > STUCK_BEATS;
+        return beatsWithoutAnswer > STUCK_BEATS + uploadBytes() / LEAST_BYTES_OF_A_BEAT;
+    }
+
+    private long uploadBytes() {
+        return open.values().stream().mapToLong(Round::uploadBytes).sum();
     }
 
     void handle(Frame frame) {

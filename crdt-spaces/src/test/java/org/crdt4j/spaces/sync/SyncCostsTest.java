@@ -21,6 +21,7 @@ import org.crdt4j.faults.Processes;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.store.MemoryStore;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -134,6 +135,41 @@ final class SyncCostsTest {
         assertEquals(
                 list.text("text").toString(), bob.space("list").text("text").toString());
         assertTrue(bob.cable().frames.stream().anyMatch(Frame.More.class::isInstance));
+    }
+
+    @Test
+    void aTransactionThatFitsIntoAMessageGoesUpWhole() {
+        Server server = devices.server(database, builder -> builder, limits -> limits.maxMessageBytes(2 << 20));
+        Cable cable = new Cable(server.endpoint());
+        Store file = new MemoryStore();
+        SplittableRandom random = new SplittableRandom(1);
+        long total = 0;
+        for (int starts : new int[] {1, 2}) { // the changes of one identity, and of several
+            cable.cut();
+            for (int start = 0; start < starts; start++, total += 30_000) {
+                Device offline = devices.device(() -> "ann", cable, file);
+                offline.space("list").update(tx -> {
+                    random.longs(30_000).forEach(tx.<Long>set("numbers")::add);
+                    tx.counter("count").increment(30_000);
+                });
+                offline.spaces().close();
+            }
+            cable.frames.clear();
+            cable.mend();
+            Device ann = devices.device(() -> "ann", cable, file);
+            ann.synced("list");
+            ann.spaces().close();
+
+            List<Integer> uploads = cable.frames.stream()
+                    .map(frame -> frame instanceof Frame.Sync sync ? sync.upload().length : 0)
+                    .filter(bytes -> bytes > 0)
+                    .toList();
+            assertEquals(1, uploads.size(), uploads::toString);
+            assertTrue(uploads.get(0) > 256 << 10, uploads::toString);
+            Space bobs = devices.device("bob", server).synced("list");
+            assertEquals(total, bobs.set("numbers").size());
+            assertEquals(total, bobs.counter("count").value());
+        }
     }
 
     @Test
