@@ -105,6 +105,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         private int maxMessageBytes = 16 << 20;
         private long bytesPerSecond = 8 << 20;
         private int maxSpaces = 20_000;
+        private int maxUserConnections = 1_000;
         private long maxWaitingBytes = 16 << 20;
         private long maxSpaceBytes;
 
@@ -159,6 +160,12 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
+        /** Sets how many connections a user may have to this endpoint, 1,000 by default. Further clients stay offline, and keep trying. */
+        public Builder<U> maxUserConnections(int connections) {
+            maxUserConnections = Spaces.checkLimit(connections);
+            return this;
+        }
+
         /** Sets the size of the answers that may wait for one connection, 16 MiB by default. A single answer may be larger. */
         public Builder<U> maxWaitingBytes(long bytes) {
             maxWaitingBytes = checked(bytes, "maxWaitingBytes");
@@ -205,6 +212,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
                     maxMessageBytes,
                     bytesPerSecond,
                     maxSpaces,
+                    maxUserConnections,
                     maxWaitingBytes,
                     Math.max(maxWaitingBytes, engine.settings.memory() / 2),
                     Runtime.getRuntime().maxMemory() / 8,

@@ -27,6 +27,7 @@ final class Server implements AutoCloseable {
         spaces = builder.open();
         endpoint = SpaceEndpoint.builder(
                         spaces, (token, handshake) -> Optional.of(token), (user, space) -> Access.WRITE)
+                .maxUserConnections(Integer.MAX_VALUE) // all clients are one user
                 .build();
         sockets = SocketServer.builder().endpoint("/", endpoint).start();
     }

@@ -23,6 +23,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */
 public final class Hub implements SocketEndpoint {
@@ -51,6 +52,7 @@ public final class Hub implements SocketEndpoint {
 
     private final long id = ThreadLocalRandom.current().nextLong();
     private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> connectionsByUser = new ConcurrentHashMap<>();
     private final Map<String, Set<Watch>> watchers = new ConcurrentHashMap<>();
     private final Store.Subscription news;
     private final AtomicLong ticks = new AtomicLong();
@@ -80,8 +82,21 @@ public final class Hub implements SocketEndpoint {
         return session;
     }
 
-    void ended(Session session) {
-        sessions.remove(session);
+    /** Counts a connection of a user, or throws if it is one too many. */
+    void admit(String user) {
+        connectionsByUser.merge(user, 1, (before, one) -> {
+            if (before >= rules.maxUserConnections()) {
+                throw new Violation("a user may have " + rules.maxUserConnections() + " connections");
+            }
+            return before + one;
+        });
+    }
+
+    /** Forgets a session; the user is null unless it was admitted. */
+    void ended(Session session, @Nullable String user) {
+        if (sessions.remove(session) && user != null) {
+            connectionsByUser.computeIfPresent(user, (name, before) -> before == 1 ? null : before - 1);
+        }
     }
 
     /** Returns the number of connections. */

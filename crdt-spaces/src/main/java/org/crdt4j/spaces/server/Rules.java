@@ -24,6 +24,7 @@ public record Rules(
         int maxMessageBytes,
         long bytesPerSecond,
         int maxSpaces,
+        int maxUserConnections,
         long maxWaitingBytes,
         long maxTotalWaitingBytes,
         long maxTotalWatchBytes,

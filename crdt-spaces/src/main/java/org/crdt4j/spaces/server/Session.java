@@ -41,7 +41,7 @@ final class Session implements SocketSession {
     private final Watches watches;
     private final Requests requests;
 
-    /* null before the first frame */
+    /* null until the client is admitted */
     private volatile @Nullable DeviceKey key;
     private Rules.@Nullable User user;
     private String token = "";
@@ -121,6 +121,7 @@ final class Session implements SocketSession {
                     + hello.version() + ": update the older one");
         }
         logIn(hello.token());
+        hub.admit(user().name());
         key = hello.key();
         send(new Frame.Welcome(hub.rules.maxMessageBytes(), hub.rules.clock().millis()));
     }
@@ -280,7 +281,7 @@ final class Session implements SocketSession {
     @Override
     public synchronized void closed() {
         isOver = true;
-        hub.ended(this);
+        hub.ended(this, key == null ? null : user().name());
         requests.close();
         watches.close();
     }

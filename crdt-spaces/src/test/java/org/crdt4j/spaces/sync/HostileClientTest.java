@@ -325,6 +325,23 @@ final class HostileClientTest {
     }
 
     @Test
+    void connectionsOfAUserBeyondTheLimitAreTurnedAway() {
+        Raw first = new Raw().logIn();
+        for (int count = 1; count < 1_000; count++) {
+            new Raw().logIn();
+        }
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Raw more = new Raw();
+            more.say(new Frame.Hello(Frame.VERSION, KEY, "eve"));
+            assertEquals(List.of(new Frame.Bye("a user may have 1000 connections")), List.copyOf(more.received));
+            more.session.closed();
+        }
+
+        first.session.closed();
+        assertEquals("list", new Raw().logIn().ask("list", Receipt.NONE).space());
+    }
+
+    @Test
     void spacesBeyondTheLimitAreDeclined() {
         Raw eve = new Raw().logIn();
         for (int space = 0; space < 100; space++) {
