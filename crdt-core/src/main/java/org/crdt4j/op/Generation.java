@@ -86,6 +86,12 @@ final class Generation<T extends OpCrdt<O, S, C>, O, S extends Delta<S>, C> {
         object.effect(logged.operation());
     }
 
+    /** Drops all kept operations, so that a peer that lacks one gets the whole state. */
+    void keepNone() {
+        kept.forEach(each -> drop(each.logged));
+        kept.clear();
+    }
+
     private int sizeOf(Logged<O> logged) {
         return object.sizeOf(logged.operation().operation());
     }

@@ -19,7 +19,8 @@ import org.crdt4j.sequence.Text;
  * removal carries the range of names that it removes. The names of deleted characters stay until a compaction finds them unused. Its costs
  * are those of {@link Text}. Not thread-safe.
  *
- * <p>Only {@code compact(versions)} compacts it, since it cannot put back text that was typed beside dropped names.
+ * <p>Only {@code compact(versions)} compacts it, since it cannot put back text that a restored backup has typed beside dropped
+ * names. The replicas then move that text to the start.
  *
  * <p>Weidner, Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing", 2023.
  */

@@ -21,6 +21,7 @@ import org.crdt4j.crdt.Tagged;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.op.OperationLog.Base;
 import org.crdt4j.op.OperationLog.Logged;
+import org.crdt4j.sequence.SequenceOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,6 +160,32 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         Dot event = replicaContext.nextDot();
         Logged<O> logged = new Logged<>(event, now.delivery.tag(operation, replicaContext::nextTimestamp));
         return commit(logged, () -> now.applyDelivered(logged));
+    }
+
+    /** Returns whether {@link #mend} has become necessary since the last call. */
+    @InternalApi
+    public boolean takeMendingRequest() {
+        return present != null && present.object instanceof SequenceOperations<?, ?> sequence && sequence.takeDisplaced();
+    }
+
+    /**
+     * Makes all replicas join the state of a text or list. An insert beside an element that was compacted away here goes to the start,
+     * while replicas that still have the element put it in its place. In a join of states, the start wins.
+     *
+     * <p>A replica ignores a state that has no new operation. So this one gets an operation without effect, which is never sent alone.
+     *
+     * @return the delta, which is the whole state; empty if the object was deleted meanwhile
+     */
+    @InternalApi
+    @SuppressWarnings("unchecked") // the object is a sequence, so these are its operations
+    public OperationLog<O, S> mend() {
+        Generation<T, O, S, C> now = present;
+        if (now == null || now.isEmpty() || !(now.object instanceof SequenceOperations<?, ?>)) {
+            return OperationLog.none(type.bottom());
+        }
+        update(sequence -> (O) new SequenceOperation.Remove(CausalContext.empty()));
+        now.keepNone();
+        return state();
     }
 
     /**

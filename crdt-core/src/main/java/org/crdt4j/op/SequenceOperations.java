@@ -6,6 +6,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.KernelCrdt;
 import org.crdt4j.crdt.Tagged;
+import org.crdt4j.sequence.OrderedCrdt;
 import org.crdt4j.sequence.SequenceOperation;
 import org.crdt4j.sequence.SequenceStore;
 
@@ -25,6 +26,11 @@ public abstract sealed class SequenceOperations<T extends Crdt<Causal<SequenceSt
     /** Prepares to remove everything that this replica has seen. Concurrent insertions stay, at the beginning. */
     public final SequenceOperation clear() {
         return new SequenceOperation.Clear(seen());
+    }
+
+    /** Returns whether an element has lost its place to a compaction since the last call. */
+    final boolean takeDisplaced() {
+        return kernel() instanceof OrderedCrdt<?> ordered && ordered.takeDisplaced();
     }
 
     @Override

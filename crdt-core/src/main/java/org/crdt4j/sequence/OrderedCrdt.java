@@ -4,6 +4,7 @@ package org.crdt4j.sequence;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
@@ -233,9 +234,39 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     protected final SequenceStore compact(SequenceStore present, Stability stability, Owner editor) {
         if (!isMended()) {
             boolean waits = !stability.isFinal() || (stability.isRenumbered() && Tombstones.areFew(present.order()));
-            return waits ? present : compact(present, stability.seenByAll(), editor);
+            VersionVector stable = stability.seenByAll();
+            Supplier<CausalContext> needed = stability.isRenumbered() ? () -> firstOfEach(present) : CausalContext::empty;
+            return waits ? present : present.compacted(replicaContext(), stable, Stability.of(stable), needed);
         }
         return present.compacted(replicaContext(), stability.seenByActive(), stability, CausalContext::empty);
+    }
+
+    /* Clearing forgets the earliest elements of an author, and a compaction keeps the first. So a gap shows a compaction, even after a
+     * restart or at a replica that got the state from another one. */
+    private static CausalContext firstOfEach(SequenceStore store) {
+        MutableCausalContext first = new MutableCausalContext();
+        CausalContext.of(store).forEachInterval((author, low, high) -> {
+            if (first.max(author) == 0) {
+                first.add(author, low);
+            }
+        });
+        return first.snapshot();
+    }
+
+    private boolean hasGaps() {
+        boolean[] found = new boolean[1];
+        CausalContext.of(store())
+                .forEachInterval((author, low, high) -> found[0] |= high < replicaContext().context().max(author));
+        return found[0];
+    }
+
+    /**
+     * Returns whether an element has lost its place to a compaction since the last call. This is for the kernel of an operation-based
+     * object, which cannot {@linkplain #mend announce} that by itself.
+     */
+    @InternalApi
+    public final boolean takeDisplaced() {
+        return store().takeRaised() && hasGaps();
     }
 
     @InternalApi

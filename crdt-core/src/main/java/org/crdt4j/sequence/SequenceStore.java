@@ -56,9 +56,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         private volatile @Nullable SequenceStore arranged;
         private @Nullable DeltaIntegrator integrator;
 
-        /* passed on to later versions; neither is a part of the value */
+        /* passed on to later versions; none is a part of the value */
         private @Nullable Tombstones tombstones;
         private List<Strays> strays = List.of();
+        private boolean hasRaised;
 
         Body(@Nullable Order order, boolean partial, @Nullable Owner owner) {
             this.order = order;
@@ -240,6 +241,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     private SequenceStore after(SequenceStore before) {
         body.tombstones = before.body.partial || before.isEmpty() ? null : before.tombstones();
         body.strays = before.body.strays;
+        body.hasRaised = before.body.hasRaised;
         return this;
     }
 
@@ -259,6 +261,19 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             body.strays = List.of();
         }
         return taken;
+    }
+
+    /** Returns whether a join has raised an element by itself since the last call. */
+    boolean takeRaised() {
+        boolean taken = body.hasRaised;
+        if (taken) {
+            body.hasRaised = false;
+        }
+        return taken;
+    }
+
+    private void note(Orphans orphans) {
+        body.hasRaised |= !orphans.raisedHere().isEmpty();
     }
 
     private void note(Strays strays, JoinScope scope) {
@@ -332,6 +347,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (isOwn && body.partial != isWhole) {
             body.arranged = null;
             tombstones().invalidate();
+            note(orphans);
             return this;
         }
         if (!changed && body.partial != isWhole) {
@@ -341,6 +357,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (result.body.tombstones != null) {
             result.body.tombstones.invalidate();
         }
+        result.note(orphans);
         boolean isAnnounced = other.body.partial && !orphans.raisedThere().isEmpty();
         if (scope.offersMending() && orphans.hasDisplaced() && (isAnnounced || result.mayBeCompacted())) {
             result.note(Strays.of(order(), joined, orphans), scope);
@@ -355,6 +372,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return joinAll(delta, scope, orphans);
         }
         boolean changed = target.integrator().join(delta.elements(), scope, orphans);
+        target.note(orphans);
         if (scope.offersMending() && !orphans.raisedHere().isEmpty() && target.mayBeCompacted()) {
             target.note(Strays.onArrival(orphans), scope);
         }

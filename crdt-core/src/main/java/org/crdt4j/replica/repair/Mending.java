@@ -8,6 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the events that objects ask for after a join or a compaction: a text puts back what was typed beside characters that a peer has
- * dropped, and removes obsolete marks. Guarded by the replica's lock.
+ * dropped, and removes obsolete marks; an operation-based one sends its state instead. Guarded by the replica's lock.
  */
 public final class Mending implements Upkeep {
 
@@ -74,7 +75,12 @@ public final class Mending implements Upkeep {
         beforeDigest();
     }
 
+    @SuppressWarnings("unchecked") // the deltas of an operation-based object are its logs
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void mend(ObjectEntry<T, D, C> entry) {
+        if (entry.crdt() instanceof OperationObject<?, ?, ?, ?> operations) {
+            updates.updateBy(entry, live -> (D) operations.mend());
+            return;
+        }
         updates.update(entry, crdt -> {
             listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
             ((CausalCrdt<?, ?>) crdt).mend(this::isOwn);

@@ -249,7 +249,8 @@ public final class ObjectStore {
     }
 
     private void noteMendingRequest(ObjectEntry<?, ?, ?> entry) {
-        if (entry.crdt() instanceof CausalCrdt<?, ?> causal && causal.takeMendingRequest()) {
+        if ((entry.crdt() instanceof CausalCrdt<?, ?> causal && causal.takeMendingRequest())
+                || (entry.crdt() instanceof OperationObject<?, ?, ?, ?> object && object.takeMendingRequest())) {
             toMend = toMend.isEmpty() ? new LinkedHashSet<>() : toMend;
             toMend.add(entry);
         }

@@ -169,10 +169,17 @@ public final class Updates {
     }
 
     public <T extends Crdt<D, C>, D extends Delta<D>, C> void delete(ObjectEntry<T, D, C> entry) {
+        updateBy(entry, live -> entry.delete());
+    }
+
+    /** Runs one mutator of this library, and makes the delta that it returns an event of any size. */
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateBy(ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
         Step<T, D, C> step = new Step<>(entry);
         try {
             begin(entry);
-            record(step, entry.delete());
+            D delta = mutator.change(entry.crdt());
+            changed(entry, delta, null);
+            record(step, delta);
         } finally {
             end();
         }
