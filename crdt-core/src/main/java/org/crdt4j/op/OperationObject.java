@@ -212,7 +212,9 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
         return logOf(List.of());
     }
 
-    private void begin(long next) {
+    /** Ends the present generation, and begins a later one without operations. */
+    @InternalApi
+    public void begin(long next) {
         Generation<T, O, S, C> ended = present;
         generation = next;
         isDeleted = true;

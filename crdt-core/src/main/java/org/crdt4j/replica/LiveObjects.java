@@ -67,8 +67,8 @@ final class LiveObjects implements ObjectAccess {
         if (replicaLock.isInside()) {
             return read(object, type, query);
         }
-        ObjectEntry<?, ?, ?> entry = objects.get(object, type.name());
-        if (entry == null && objects.get(object) == null) {
+        ObjectEntry<?, ?, ?> entry = objects.peek(object, type.name());
+        if (entry == null && objects.peek(object) == null) {
             return query.apply(objects.prepare(object, type).crdt());
         }
         return entry != null && entry.isReadable() ? entry.as(type).ask(query, visibility) : read(object, type, query);

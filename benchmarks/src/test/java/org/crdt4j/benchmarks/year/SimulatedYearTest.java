@@ -51,7 +51,7 @@ final class SimulatedYearTest {
     private static final long BYTES_OF_A_POD = 130;
 
     /* what a deleted operation-based object costs for good: its name and its generation */
-    private static final long HEAP_OF_A_NAME = 350;
+    private static final long HEAP_OF_A_NAME = 40;
     private static final long BYTES_OF_A_NAME = 90;
 
     private record Size(long heap, long disk, long newcomer) {}

@@ -232,7 +232,7 @@ public final class Compactor {
             state.objects().compact(entry, watermarks.of(entry, stability));
         }
         AtomicEvents atomic = state.history().atomic();
-        atomic.thinning(stability.seenByAll(), name -> state.objects().get(name) != null)
+        atomic.thinning(stability.seenByAll(), state.objects()::hasEntry)
                 .advance(Integer.MAX_VALUE);
     }
 }

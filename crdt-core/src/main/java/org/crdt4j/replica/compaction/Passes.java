@@ -102,7 +102,7 @@ final class Passes {
             if (!queue.isEmpty()) {
                 visit(queue.getFirst(), present);
             } else if (name != null) {
-                String high = objects.nameAfter(name, PORTION);
+                String high = ObjectStore.nameAfter(objects.between(name, "").stream(), PORTION);
                 queue.addAll(objects.between(name, high));
                 nextName = high.isEmpty() ? null : high;
             } else if (!thinGroups(present)) {
@@ -152,7 +152,7 @@ final class Passes {
             if (atomic.isEmpty() || (atomic.all().size() == groupsKept && !isRepeated)) {
                 return false;
             }
-            thinning = atomic.thinning(present.seenByAll(), name -> objects.get(name) != null);
+            thinning = atomic.thinning(present.seenByAll(), objects::hasEntry);
         }
         work += thinning.advance(PORTION);
         groups = thinning.isDone() ? null : thinning;

@@ -7,7 +7,7 @@ import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 
-/** Drops the objects that have been empty for longer than the retention. Guarded by the replica's lock. */
+/** Drops the objects that have been empty for longer than the retention, and packs deleted operation-based ones. Guarded by the replica's lock. */
 public final class Retention implements Upkeep {
 
     private static final long MILLIS_BETWEEN_TICKS = 60_000;

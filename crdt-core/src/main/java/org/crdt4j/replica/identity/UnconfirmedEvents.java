@@ -311,7 +311,7 @@ public final class UnconfirmedEvents {
             throw stuck(first, "an object that was deleted and dropped");
         }
         Map<ObjectEntry<?, ?, ?>, ObjectEntry<?, ?, ?>> renamed = new LinkedHashMap<>();
-        for (ObjectEntry<?, ?, ?> entry : state.history().index().since(before(state.version(), first))) {
+        for (ObjectEntry<?, ?, ?> entry : state.objects().changedSince(before(state.version(), first))) {
             if (entry.clock().contiguous(old) >= first) {
                 renamed.put(entry, renamed(entry, earliest(entry, first), renaming));
             }

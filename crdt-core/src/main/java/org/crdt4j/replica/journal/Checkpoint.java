@@ -108,7 +108,7 @@ public final class Checkpoint {
     List<byte[]> next() {
         long full = portion.size() + Math.max(state.settings().batchLimits().rowBytes(), 2L * portion.size());
         Iterator<ObjectEntry<?, ?, ?>> entries =
-                state.objects().between(lastName, "").iterator();
+                state.objects().iterateWithPacked(lastName, "");
         while (large != null || !pieces.isEmpty() || entries.hasNext()) {
             LargePart awaited = large;
             if (portion.size() >= full || (awaited != null && !awaited.isDone())) {

@@ -315,7 +315,10 @@ public final class Recovery {
             restoreRow(entry, row);
         } catch (IncompatibleTypeException reason) {
             unreadable.keep(entry, WholeRow.of(row), seen, reason);
+            return;
         }
+        state.visibility().publish(); // or it would hold on to the entry
+        state.objects().pack(entry, seen);
     }
 
     private <T extends Crdt<D, C>, D extends Delta<D>, C> void restoreRow(ObjectEntry<T, D, C> entry, Message.Row row) {

@@ -173,8 +173,7 @@ public final class Reconciliation implements Comparison {
             listed.add(List.of(row.name(), row.type()));
             compare(row, draft, differences);
         }
-        List<ObjectEntry<?, ?, ?>> unlisted = new ArrayList<>(
-                state.objects().between(message.range().low(), message.range().high()));
+        List<ObjectEntry<?, ?, ?>> unlisted = state.objects().withPacked(message.range().low(), message.range().high()).toList();
         for (ObjectEntry<?, ?, ?> entry : unlisted) {
             if (entry.isUsed()
                     && !listed.contains(List.of(entry.name(), entry.type().name()))) {

@@ -218,7 +218,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
         return lacked || hadMore ? crdt().state() : type().bottom();
     }
 
-    /* a deleted object stays: without its generation, late operations would take effect again */
+    /* a deleted object is only packed: without its generation, late operations would take effect again */
     @Override
     public boolean isEmpty() {
         return !isUsed();
@@ -226,8 +226,7 @@ public final class DotlessEntry<T extends Crdt<D, C>, D extends Delta<D>, C> ext
 
     @Override
     public Fingerprint visibleFingerprint(long secret) {
-        boolean isDeleted = crdt() instanceof OperationObject<?, ?, ?, ?> operations && operations.isDeleted();
-        return isDeleted ? Fingerprint.ZERO : clockFingerprint(secret);
+        return isDeletedGeneration() ? Fingerprint.ZERO : clockFingerprint(secret);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.crdt4j.internal.OnDemand;
 
-/** Tracks which objects are empty, and since when. */
+/** Tracks which objects are empty or deleted, and since when. */
 final class EmptyObjects {
 
     /* later than any time */
@@ -26,7 +26,7 @@ final class EmptyObjects {
 
     /** Checks whether an object is empty after a compaction, which does not change its value. */
     void compacted(ObjectEntry<?, ?, ?> entry) {
-        if (entry.isEmpty() && !since.containsKey(entry)) {
+        if ((entry.isEmpty() || entry.isDeletedGeneration()) && !since.containsKey(entry)) {
             put(entry, NOT_ASKED);
         }
     }

@@ -10,12 +10,12 @@ import org.crdt4j.replica.message.Fingerprint;
 public final class Fingerprints {
 
     private final ReplicaSettings settings;
-    private final SortedObjects objects;
+    private final ObjectStore objects;
     private final EmptyObjects empty;
     private final List<ObjectEntry<?, ?, ?>> changed = new ArrayList<>(0);
     private Fingerprint visible = Fingerprint.ZERO;
 
-    Fingerprints(ReplicaSettings settings, SortedObjects objects, EmptyObjects empty) {
+    Fingerprints(ReplicaSettings settings, ObjectStore objects, EmptyObjects empty) {
         this.settings = settings;
         this.objects = objects;
         this.empty = empty;
@@ -33,9 +33,12 @@ public final class Fingerprints {
         visible = visible.plus(entry.count(fingerprint));
     }
 
-    /** Removes an object that is being replaced. */
+    /** Removes an object that is being replaced or packed. */
     void forget(ObjectEntry<?, ?, ?> entry) {
         count(entry, Fingerprint.ZERO);
+        if (!changed.isEmpty() && changed.get(changed.size() - 1) == entry) { // so that loading many needs no memory
+            changed.remove(changed.size() - 1);
+        }
     }
 
     /** Visits the changed objects, so that it is known which ones are visible and which are empty. */
@@ -57,20 +60,20 @@ public final class Fingerprints {
 
     /** Returns the fingerprint of the encoded content of a range of names. Takes as long as encoding it. */
     public Fingerprint ofContent(String low, String high) {
-        Fingerprint sum = Fingerprint.ZERO;
-        for (ObjectEntry<?, ?, ?> entry : objects.between(low, high)) {
-            if (entry.isUsed()) {
-                byte[] content =
-                        entry.row(VersionVector.empty(), settings.codec()).content();
-                sum = sum.plus(Fingerprint.of(settings.secret(), Fingerprint.hashName(entry.name()), content));
-            }
-        }
-        return sum;
+        return objects.withPacked(low, high)
+                .filter(ObjectEntry::isUsed)
+                .map(this::ofContent)
+                .reduce(Fingerprint.ZERO, Fingerprint::plus);
+    }
+
+    private Fingerprint ofContent(ObjectEntry<?, ?, ?> entry) {
+        byte[] content = entry.row(VersionVector.empty(), settings.codec()).content();
+        return Fingerprint.of(settings.secret(), Fingerprint.hashName(entry.name()), content);
     }
 
     /** Returns the fingerprint of the visible content and the clocks in a range. If it equals the peer's, nothing has to be sent. */
     public Fingerprint ofRange(String low, String high) {
-        return objects.between(low, high).stream()
+        return objects.withPacked(low, high)
                 .map(entry -> entry.fingerprint(settings.secret()))
                 .reduce(Fingerprint.ZERO, Fingerprint::plus);
     }

@@ -388,6 +388,11 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
         return Optional.empty();
     }
 
+    /** Whether this is an operation-based object that has had no operation since its deletion. */
+    final boolean isDeletedGeneration() {
+        return crdt instanceof OperationObject<?, ?, ?, ?> operations && operations.isDeleted();
+    }
+
     /** Marks the visible fingerprint as stale; returns whether it was current before. */
     final boolean markChanged() {
         boolean isFirst = isCounted;

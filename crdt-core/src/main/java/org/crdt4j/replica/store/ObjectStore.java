@@ -4,16 +4,23 @@ package org.crdt4j.replica.store;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
@@ -25,7 +32,7 @@ import org.crdt4j.op.OperationObject;
 import org.crdt4j.replica.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a replica, by name. Guarded by the replica's lock, except for {@code get} and {@link #prepare}. */
+/** The objects of a replica, by name. Guarded by the replica's lock, except for {@code peek} and {@link #prepare}. */
 public final class ObjectStore {
 
     /* An object is identified by its name and its type. The application cannot create a second type under a name, but two replicas can
@@ -35,6 +42,10 @@ public final class ObjectStore {
      * There are two indexes of the same objects: lookups must take constant time, and scans and prefixes need an order */
     private final NameTable byName = new NameTable();
     private final SortedObjects sorted = new SortedObjects();
+
+    /* null until a deleted operation-based object is packed */
+    private volatile @Nullable Packing packing;
+    private final ChangeIndex index;
 
     /* isEmpty is called without the lock */
     private volatile Map<String, ObjectEntry<?, ?, ?>> unreadable = Collections.emptyMap();
@@ -58,9 +69,10 @@ public final class ObjectStore {
     private Consumer<ObjectEntry<?, ?, ?>> followers = entry -> {};
     private Consumer<ObjectEntry<?, ?, ?>> beforeJoin = entry -> {};
 
-    ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts) {
+    ObjectStore(ReplicaSettings settings, Supplier<ReplicaContext> contexts, ChangeIndex index) {
         this.contexts = contexts;
-        fingerprints = new Fingerprints(settings, sorted, empty);
+        this.index = index;
+        fingerprints = new Fingerprints(settings, this, empty);
     }
 
     /** Sets the action that connects each new live object to its listeners. */
@@ -97,13 +109,43 @@ public final class ObjectStore {
     /** Returns the first object with a name, null if there is none. It may have rivals, unless it is internal. */
     @Nullable
     public ObjectEntry<?, ?, ?> get(String name) {
-        return byName.get(name);
+        ObjectEntry<?, ?, ?> entry = byName.get(name);
+        Packing packed = entry == null ? packing : null;
+        ObjectEntry<?, ?, ?> unpacked = packed == null ? null : packed.unpack(name, this);
+        if (unpacked == null) {
+            return entry;
+        }
+        empty.compacted(unpacked);
+        return unpacked;
+    }
+
+    /** Like {@link #get(String)}, but only for reading: a packed object stays so, and the result is a copy of it. */
+    @Nullable
+    public ObjectEntry<?, ?, ?> peek(String name) {
+        ObjectEntry<?, ?, ?> entry = byName.get(name);
+        Packing packed = entry == null ? packing : null;
+        return packed == null ? entry : packed.peek(name, byName);
+    }
+
+    /** Like {@link #get(String, String)}, but only for reading. */
+    @Nullable
+    public ObjectEntry<?, ?, ?> peek(String name, String typeName) {
+        return ofType(peek(name), typeName);
+    }
+
+    /** Whether a name has an object that is not packed. */
+    public boolean hasEntry(String name) {
+        return byName.get(name) != null;
     }
 
     /** Returns the object with a name and a type, null if there is none. */
     @Nullable
     public ObjectEntry<?, ?, ?> get(String name, String typeName) {
-        ObjectEntry<?, ?, ?> entry = byName.get(name);
+        return ofType(get(name), typeName);
+    }
+
+    private static @Nullable ObjectEntry<?, ?, ?> ofType(@Nullable ObjectEntry<?, ?, ?> first, String typeName) {
+        ObjectEntry<?, ?, ?> entry = first;
         while (entry != null && !entry.hasType(typeName)) {
             entry = entry.rival;
         }
@@ -124,7 +166,7 @@ public final class ObjectStore {
     /** Returns all objects with a name, in the order of their types' names. Nearly always there is at most one. */
     public List<ObjectEntry<?, ?, ?>> named(String name) {
         List<ObjectEntry<?, ?, ?>> all = new ArrayList<>(1);
-        for (ObjectEntry<?, ?, ?> entry = byName.get(name); entry != null; entry = entry.rival) {
+        for (ObjectEntry<?, ?, ?> entry = get(name); entry != null; entry = entry.rival) {
             all.add(entry);
         }
         return all;
@@ -163,23 +205,65 @@ public final class ObjectStore {
     }
 
     public int size() {
-        return byName.size() + rivals;
+        Packing packed = packing;
+        return byName.size() + rivals + (packed == null ? 0 : packed.size());
     }
 
-    /** Returns all objects, sorted by name and then by the name of the type. */
+    /** Returns all objects that are not packed, sorted by name and then by the name of the type. */
     public Collection<ObjectEntry<?, ?, ?>> all() {
         return between("", "");
     }
 
-    /** Returns the objects from {@code low} inclusive to {@code high} exclusive; an empty {@code high} means no bound. */
+    /** Returns those from {@code low} inclusive to {@code high} exclusive; an empty {@code high} means no bound. */
     public Collection<ObjectEntry<?, ?, ?>> between(String low, String high) {
         return sorted.between(low, high);
     }
 
-    /** Returns the name a given number of positions after another, empty if there is none. */
-    public String nameAfter(String name, int names) {
-        return between(name, "").stream()
-                .map(ObjectEntry::name)
+    /** Like {@link #between}, with copies of the packed objects, which are only for reading. */
+    public Stream<ObjectEntry<?, ?, ?>> withPacked(String low, String high) {
+        Spliterator<ObjectEntry<?, ?, ?>> objects =
+                Spliterators.spliteratorUnknownSize(iterateWithPacked(low, high), Spliterator.ORDERED);
+        return StreamSupport.stream(objects, false);
+    }
+
+    /** Like {@link #withPacked}. Objects may be looked up meanwhile. */
+    public Iterator<ObjectEntry<?, ?, ?>> iterateWithPacked(String low, String high) {
+        Packing packed = packing;
+        return packed == null ? between(low, high).iterator() : packed.merge(sorted, low, high);
+    }
+
+    /** Returns copies of the packed objects with events beyond a version, which the change index lacks. */
+    public List<ObjectEntry<?, ?, ?>> packedSince(VersionVector seen) {
+        Packing packed = packing;
+        return packed == null ? List.of() : packed.since(seen);
+    }
+
+    /** Returns the objects that changed since a version, and unpacks them if necessary. */
+    public List<ObjectEntry<?, ?, ?>> changedSince(VersionVector seen) {
+        packedSince(seen).forEach(copy -> get(copy.name()));
+        return index.since(seen);
+    }
+
+    /** Packs an object if it is operation-based and deleted, and the version covers it; see {@link Packing}. */
+    public void pack(ObjectEntry<?, ?, ?> entry, VersionVector version) {
+        if (!entry.isDeletedGeneration()
+                || entry.isInternal
+                || hasRivals(entry.name())
+                || !entry.floor().isEmpty()
+                || !entry.clock().snapshot().equals(CausalContext.of(entry.clock().vector()))
+                || !version.covers(entry.clock().vector())) {
+            return;
+        }
+        Packing packed = Objects.requireNonNullElseGet(packing, () -> new Packing(contexts, index));
+        packing = packed;
+        packed.pack(entry);
+        fingerprints.forget(entry);
+        remove(entry);
+    }
+
+    /** Returns the name a given number of positions after the first of some objects, empty if there is none. */
+    public static String nameAfter(Stream<ObjectEntry<?, ?, ?>> objects, int names) {
+        return objects.map(ObjectEntry::name)
                 .distinct()
                 .skip(names)
                 .findFirst()
@@ -321,7 +405,7 @@ public final class ObjectStore {
             before = next;
             next = next.rival;
         }
-        int size = size() + (isAdded ? 1 : 0);
+        int size = byName.size() + rivals + (isAdded ? 1 : 0);
         if (next != null && next.hasType(typeName)) {
             next.isIndexed = false;
             next = next.rival;

@@ -20,7 +20,7 @@ public final class ReplicaState {
     /* received: the numbers of all events that are reflected here; its part without gaps is the version. Invariants:
      * I1 version[o] >= n: every event of o up to n is reflected on every object.
      * I2 per object and origin, what is reflected is a prefix (the object's clock).
-     * I3 each event between floor and version is indexed, or superseded by a later event on its object.
+     * I3 each event between floor and version is indexed, in the clock of a packed object, or superseded by a later event on its object.
      * I4 if the version covers a retirement, it covers the retired replica up to the event that the retirement names. */
 
     private final ReplicaSettings settings;
@@ -41,9 +41,9 @@ public final class ReplicaState {
         this.settings = settings;
         identity = new LocalIdentity(id);
         openings = new Openings(identity, received);
-        objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()));
-        visibility = new Visibility(settings.rules());
         history = new EventHistory(settings.batchLimits());
+        objects = new ObjectStore(settings, () -> new ObjectContext(this, new MutableCausalContext()), history.index());
+        visibility = new Visibility(settings.rules());
         beyond = new EventsBeyond(received, history.index(), identity);
     }
 
@@ -212,10 +212,16 @@ public final class ReplicaState {
         }
     }
 
-    /** Drops the objects that are complete here and have been empty long enough; returns them. Visits only empty ones. */
+    /**
+     * Drops the objects that are complete here and have been empty long enough; returns them. Deleted operation-based ones are packed
+     * instead. Visits no others.
+     */
     public List<ObjectEntry<?, ?, ?>> collect(long nowMillis, long retentionMillis) {
-        List<ObjectEntry<?, ?, ?>> dropped = objects.emptyFor(retentionMillis, nowMillis).stream()
-                .filter(entry -> received.covers(entry.clock().snapshot())
+        List<ObjectEntry<?, ?, ?>> due = objects.emptyFor(retentionMillis, nowMillis);
+        due.forEach(entry -> objects.pack(entry, version()));
+        List<ObjectEntry<?, ?, ?>> dropped = due.stream()
+                .filter(entry -> !entry.isDeletedGeneration()
+                        && received.covers(entry.clock().snapshot())
                         && entry.floor().isEmpty())
                 .toList();
         for (ObjectEntry<?, ?, ?> entry : dropped) {

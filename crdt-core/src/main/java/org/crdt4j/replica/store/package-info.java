@@ -8,7 +8,7 @@
  * <ul>
  *   <li>{@code ObjectStore} has an {@code ObjectEntry} for each name, or one for each type if replicas
  *       have created the name with several: the live object and its clock. A {@code DottedEntry} has a
- *       causal type, a {@code DotlessEntry} any other.
+ *       causal type, a {@code DotlessEntry} any other. {@code Packing} keeps deleted operation-based objects without entries.
  *   <li>{@code Received} has the numbers of all applied events, and so the version; the floor, which covers the events of dropped
  *       objects; and the {@code Retirements}, by which a version is shortened.
  *   <li>{@code EventsBeyond} knows what is visible although the version does not cover it. It creates and checks a reader's {@code Token}.

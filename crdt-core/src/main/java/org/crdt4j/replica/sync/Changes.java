@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Message;
@@ -41,7 +42,7 @@ final class Changes extends Answer {
         this.request = request;
         this.since = request.since();
         this.header = state.received().shorten(reached, since);
-        List<ObjectEntry<?, ?, ?>> changed = state.history().index().since(since).stream()
+        List<ObjectEntry<?, ?, ?>> changed = Stream.concat(state.history().index().since(since).stream(), state.objects().packedSince(since).stream())
                 .filter(entry -> !request.isMet(entry))
                 .toList();
         this.left = changed.iterator();

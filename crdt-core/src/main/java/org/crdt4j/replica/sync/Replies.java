@@ -23,6 +23,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.Profile;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.store.UnencodableObjects;
 import org.crdt4j.replica.unreadable.KeptMessages;
@@ -286,8 +287,7 @@ public final class Replies {
 
         @Override
         Message make() {
-            String high = state.objects()
-                    .nameAfter(low, state.settings().batchLimits().namesPerRange());
+            String high = ObjectStore.nameAfter(state.objects().withPacked(low, ""), state.settings().batchLimits().namesPerRange());
             Message.Range range = new Message.Range(answer, low, high, header, round);
             Fingerprint fingerprint = range.isComparison()
                     ? state.objects().fingerprints().ofContent(low, high)
@@ -330,7 +330,8 @@ public final class Replies {
                     groups,
                     this::sendBefore);
             String next = null;
-            for (ObjectEntry<?, ?, ?> entry : state.objects().between(low, range.high())) {
+            for (var entries = state.objects().iterateWithPacked(low, range.high()); entries.hasNext(); ) {
+                ObjectEntry<?, ?, ?> entry = entries.next();
                 KeptMessages events = eventsOf(entry);
                 boolean hasRivals = state.objects().hasRivals(entry.name());
                 if ((batch.isFull() && !batch.contains(entry))

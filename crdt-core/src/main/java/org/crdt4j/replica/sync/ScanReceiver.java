@@ -39,7 +39,7 @@ final class ScanReceiver {
         }
         arrivals.add(
                 range.answer(),
-                state.objects().between(range.low(), range.high()).size());
+                (int) state.objects().withPacked(range.low(), range.high()).count());
         scanned(range, digest.floor(), store);
         return Reactions.NOTHING;
     }

@@ -52,7 +52,7 @@ final class StatePushes {
 
         codec = state.codec().plain();
         partCodec = codec;
-        for (ObjectEntry<?, ?, ?> entry : state.history().index().since(seen)) {
+        for (ObjectEntry<?, ?, ?> entry : state.objects().changedSince(seen)) {
             if (!ObjectNames.isInternal(entry.name())) {
                 sources.add(Source.of(entry, seen));
             }

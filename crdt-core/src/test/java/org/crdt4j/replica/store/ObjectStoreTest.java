@@ -33,7 +33,7 @@ class ObjectStoreTest {
     private static final ReplicaSettings SETTINGS =
             new ReplicaSettings(Codec.standard(), CLOCK, () -> 0, new SyncRules(), BatchLimits.STANDARD, 0);
 
-    private ObjectStore objects = new ObjectStore(SETTINGS, () -> CONTEXT);
+    private ObjectStore objects = new ObjectStore(SETTINGS, () -> CONTEXT, new ChangeIndex());
     private final TreeMap<String, ObjectEntry<?, ?, ?>> tree = new TreeMap<>();
 
     /* the first names all have the same hash, since "Aa" and "BB" have */
@@ -64,7 +64,7 @@ class ObjectStoreTest {
     void anyHistory_isThatOfATree() {
         Long only = Long.getLong("crdt4j.seed");
         for (long seed = only == null ? 0 : only; seed < (only == null ? HISTORIES : only + 1); seed++) {
-            objects = new ObjectStore(SETTINGS, () -> CONTEXT);
+            objects = new ObjectStore(SETTINGS, () -> CONTEXT, new ChangeIndex());
             tree.clear();
             run(new Random(seed), "seed " + seed);
         }
