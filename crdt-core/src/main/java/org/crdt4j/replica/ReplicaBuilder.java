@@ -158,7 +158,7 @@ public final class ReplicaBuilder {
 
     /**
      * Sets how long an empty object is kept, one hour by default. With a peer that was offline for longer, the replica compares all names;
-     * no data is lost.
+     * no data is lost. After the same time, a deleted operation-based object shrinks to a few bytes.
      *
      * @param newRetention the time
      */

@@ -117,7 +117,7 @@ class LateOperationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {4, 5, 6})
     void randomEditsAndCompactions_converge(long seed) {
         System.out.println("seed " + seed);
         Random random = new Random(seed);

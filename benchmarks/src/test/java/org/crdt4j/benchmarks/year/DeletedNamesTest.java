@@ -9,6 +9,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.op.OpText;
 import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.Storage;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
@@ -21,12 +23,17 @@ final class DeletedNamesTest {
     private static final int NAMES = 3_000;
     private static final long HEAP_OF_A_NAME = 40;
 
-    private final InMemoryStorage disk = new InMemoryStorage();
+    @BeforeAll
+    static void measureWithoutAnAgent() {
+        System.setProperty("jol.magicFieldOffset", "true");
+        System.setProperty("jol.skipDynamicAttach", "true");
+        System.setProperty("jol.skipHotspotSAAttach", "true");
+    }
 
-    private Replica open() {
+    private static Replica open(Storage storage) {
         return Replica.builder("eu")
                 .id(ReplicaId.of(1))
-                .storage(disk)
+                .storage(storage)
                 .retention(Duration.ZERO)
                 .time(() -> Instant.EPOCH)
                 .open();
@@ -41,31 +48,35 @@ final class DeletedNamesTest {
                 replica.digest();
             }
         }
-        replica.checkpoint();
     }
 
-    private long heapOf(Replica replica) {
-        return GraphLayout.parseInstance(replica).totalSize()
-                - GraphLayout.parseInstance(disk).totalSize();
+    private static long heapOf(Object root) {
+        return GraphLayout.parseInstance(root).totalSize();
     }
 
     @Test
-    void name_takesFewBytes_whileRunningAndRightAfterARestart() {
-        System.setProperty("jol.magicFieldOffset", "true");
-        System.setProperty("jol.skipDynamicAttach", "true");
-        System.setProperty("jol.skipHotspotSAAttach", "true");
-        long empty;
-        try (Replica replica = open()) {
-            empty = heapOf(replica);
+    void name_takesFewBytes() {
+        try (Replica replica = open(Storage.none())) {
             createAndDelete(replica, 0, NAMES);
             long before = heapOf(replica);
             createAndDelete(replica, NAMES, 2 * NAMES);
             long each = (heapOf(replica) - before) / NAMES;
-            assertTrue(each <= HEAP_OF_A_NAME, each + " bytes while running");
+            assertTrue(each <= HEAP_OF_A_NAME, each + " bytes");
         }
-        try (Replica restarted = open()) {
-            long each = (heapOf(restarted) - empty) / (2 * NAMES);
-            assertTrue(each <= HEAP_OF_A_NAME, each + " bytes after a restart");
+    }
+
+    @Test
+    void name_takesFewBytes_rightAfterARestart() {
+        InMemoryStorage disk = new InMemoryStorage();
+        long empty;
+        try (Replica replica = open(disk)) {
+            empty = heapOf(replica) - heapOf(disk);
+            createAndDelete(replica, 0, NAMES);
+            replica.checkpoint();
+        }
+        try (Replica restarted = open(disk)) {
+            long each = (heapOf(restarted) - heapOf(disk) - empty) / NAMES;
+            assertTrue(each <= HEAP_OF_A_NAME, each + " bytes");
         }
     }
 }
