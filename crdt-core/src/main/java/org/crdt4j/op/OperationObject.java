@@ -165,7 +165,9 @@ public final class OperationObject<T extends OpCrdt<O, S, C>, O, S extends Delta
     /** Returns whether {@link #mend} has become necessary since the last call. */
     @InternalApi
     public boolean takeMendingRequest() {
-        return present != null && present.object instanceof SequenceOperations<?, ?> sequence && sequence.takeDisplaced();
+        return present != null
+                && present.object instanceof SequenceOperations<?, ?> sequence
+                && sequence.takeDisplaced();
     }
 
     /**

@@ -235,7 +235,8 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
         if (!isMended()) {
             boolean waits = !stability.isFinal() || (stability.isRenumbered() && Tombstones.areFew(present.order()));
             VersionVector stable = stability.seenByAll();
-            Supplier<CausalContext> needed = stability.isRenumbered() ? () -> firstOfEach(present) : CausalContext::empty;
+            Supplier<CausalContext> needed =
+                    stability.isRenumbered() ? () -> firstOfEach(present) : CausalContext::empty;
             return waits ? present : present.compacted(replicaContext(), stable, Stability.of(stable), needed);
         }
         return present.compacted(replicaContext(), stability.seenByActive(), stability, CausalContext::empty);
@@ -256,7 +257,8 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     private boolean hasGaps() {
         boolean[] found = new boolean[1];
         CausalContext.of(store())
-                .forEachInterval((author, low, high) -> found[0] |= high < replicaContext().context().max(author));
+                .forEachInterval((author, low, high) ->
+                        found[0] |= high < replicaContext().context().max(author));
         return found[0];
     }
 

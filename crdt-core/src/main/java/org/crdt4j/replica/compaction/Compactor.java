@@ -232,7 +232,6 @@ public final class Compactor {
             state.objects().compact(entry, watermarks.of(entry, stability));
         }
         AtomicEvents atomic = state.history().atomic();
-        atomic.thinning(stability.seenByAll(), state.objects()::hasEntry)
-                .advance(Integer.MAX_VALUE);
+        atomic.thinning(stability.seenByAll(), state.objects()::hasEntry).advance(Integer.MAX_VALUE);
     }
 }

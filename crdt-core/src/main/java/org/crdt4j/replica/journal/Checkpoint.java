@@ -107,8 +107,7 @@ public final class Checkpoint {
     /** Returns the next portion: the queued records, and at least twice as many bytes of objects, so that the snapshot outpaces new records. */
     List<byte[]> next() {
         long full = portion.size() + Math.max(state.settings().batchLimits().rowBytes(), 2L * portion.size());
-        Iterator<ObjectEntry<?, ?, ?>> entries =
-                state.objects().iterateWithPacked(lastName, "");
+        Iterator<ObjectEntry<?, ?, ?>> entries = state.objects().iterateWithPacked(lastName, "");
         while (large != null || !pieces.isEmpty() || entries.hasNext()) {
             LargePart awaited = large;
             if (portion.size() >= full || (awaited != null && !awaited.isDone())) {

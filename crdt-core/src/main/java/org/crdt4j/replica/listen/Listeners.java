@@ -186,8 +186,13 @@ public final class Listeners {
 
     /** Returns the states of the readable objects of an interest, for a listener that {@linkplain #goOn continues} at another replica. */
     public List<ObjectImage<?, ?, ?>> images(Interest interest) {
-        return entriesOf(interest)
-                .filter(ObjectEntry::isReadable)
+        String name = interest.name();
+        Stream<ObjectEntry<?, ?, ?>> entries = interest.type() != null
+                ? entriesOf(interest)
+                : objects.withPacked(name, "")
+                        .takeWhile(entry -> entry.name().startsWith(name))
+                        .filter(entry -> !ObjectNames.isInternal(entry.name()));
+        return entries.filter(ObjectEntry::isReadable)
                 .<ObjectImage<?, ?, ?>>map(backlog::imageOf)
                 .toList();
     }

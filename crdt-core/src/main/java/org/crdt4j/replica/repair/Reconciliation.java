@@ -173,7 +173,9 @@ public final class Reconciliation implements Comparison {
             listed.add(List.of(row.name(), row.type()));
             compare(row, draft, differences);
         }
-        List<ObjectEntry<?, ?, ?>> unlisted = state.objects().withPacked(message.range().low(), message.range().high()).toList();
+        List<ObjectEntry<?, ?, ?>> unlisted = state.objects()
+                .withPacked(message.range().low(), message.range().high())
+                .toList();
         for (ObjectEntry<?, ?, ?> entry : unlisted) {
             if (entry.isUsed()
                     && !listed.contains(List.of(entry.name(), entry.type().name()))) {

@@ -250,7 +250,9 @@ public final class ObjectStore {
                 || entry.isInternal
                 || hasRivals(entry.name())
                 || !entry.floor().isEmpty()
-                || !entry.clock().snapshot().equals(CausalContext.of(entry.clock().vector()))
+                || !entry.clock()
+                        .snapshot()
+                        .equals(CausalContext.of(entry.clock().vector()))
                 || !version.covers(entry.clock().vector())) {
             return;
         }
@@ -263,11 +265,7 @@ public final class ObjectStore {
 
     /** Returns the name a given number of positions after the first of some objects, empty if there is none. */
     public static String nameAfter(Stream<ObjectEntry<?, ?, ?>> objects, int names) {
-        return objects.map(ObjectEntry::name)
-                .distinct()
-                .skip(names)
-                .findFirst()
-                .orElse("");
+        return objects.map(ObjectEntry::name).distinct().skip(names).findFirst().orElse("");
     }
 
     /** Returns the object that stands for a name: of several, the first one with content. */

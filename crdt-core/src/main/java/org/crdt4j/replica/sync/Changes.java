@@ -42,7 +42,8 @@ final class Changes extends Answer {
         this.request = request;
         this.since = request.since();
         this.header = state.received().shorten(reached, since);
-        List<ObjectEntry<?, ?, ?>> changed = Stream.concat(state.history().index().since(since).stream(), state.objects().packedSince(since).stream())
+        List<ObjectEntry<?, ?, ?>> changed = Stream.concat(
+                        state.history().index().since(since).stream(), state.objects().packedSince(since).stream())
                 .filter(entry -> !request.isMet(entry))
                 .toList();
         this.left = changed.iterator();

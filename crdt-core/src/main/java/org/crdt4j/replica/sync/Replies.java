@@ -287,7 +287,9 @@ public final class Replies {
 
         @Override
         Message make() {
-            String high = ObjectStore.nameAfter(state.objects().withPacked(low, ""), state.settings().batchLimits().namesPerRange());
+            String high = ObjectStore.nameAfter(
+                    state.objects().withPacked(low, ""),
+                    state.settings().batchLimits().namesPerRange());
             Message.Range range = new Message.Range(answer, low, high, header, round);
             Fingerprint fingerprint = range.isComparison()
                     ? state.objects().fingerprints().ofContent(low, high)

@@ -37,9 +37,8 @@ final class ScanReceiver {
         if (!state.objects().fingerprints().ofRange(range.low(), range.high()).equals(digest.fingerprint())) {
             return Reactions.replying(List.of(replies.rangePull(range)));
         }
-        arrivals.add(
-                range.answer(),
-                (int) state.objects().withPacked(range.low(), range.high()).count());
+        arrivals.add(range.answer(), (int)
+                state.objects().withPacked(range.low(), range.high()).count());
         scanned(range, digest.floor(), store);
         return Reactions.NOTHING;
     }

@@ -173,7 +173,8 @@ public final class Updates {
     }
 
     /** Runs one mutator of this library, and makes the delta that it returns an event of any size. */
-    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateBy(ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
+    public <T extends Crdt<D, C>, D extends Delta<D>, C> void updateBy(
+            ObjectEntry<T, D, C> entry, Mutator<T, D> mutator) {
         Step<T, D, C> step = new Step<>(entry);
         try {
             begin(entry);
