@@ -82,6 +82,7 @@ record MarkChange(List<Replaced> replaced, Set<String> written) implements Step.
             MarkWrite write = old.write;
             Mark mark = store.marks().containsKey(write.key()) ? null : old.placedIn(order);
             if (mark != null) {
+                reversal.restoredMarks.add(write.key());
                 reversal.moved(write.key(), write.mark(), mark);
                 reverted.put(write.key(), write.again(mark, context));
             }

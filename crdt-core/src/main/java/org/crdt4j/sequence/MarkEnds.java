@@ -16,7 +16,7 @@ record MarkEnds(Map<String, Ends> marks) implements Step.Change {
     /** The event that has written a mark, and the mark with its ends at visible characters. */
     record Ends(Dot write, Mark mark) {}
 
-    /** Records the visible marks that begin or end in or beside the text that an edit has removed. */
+    /** Records the visible marks that begin or end in or beside the text that an edit has removed, and the corrections on it. */
     static MarkEnds of(RichStore before, Order after) {
         MarkRanges ranges = MarkRanges.of(before);
         Order order = ranges.order();
@@ -31,7 +31,7 @@ record MarkEnds(Map<String, Ends> marks) implements Step.Change {
                         (from, to, stack) -> stack.forEach(write -> {
                             Mark mark = write.mark();
                             if (!marks.containsKey(write.key())
-                                    && (mark.startIn(order) >= start || mark.endIn(order) <= end)) {
+                                    && (MarkInheritance.isCorrection(write.key()) || mark.startIn(order) >= start || mark.endIn(order) <= end)) {
                                 marks.put(write.key(), new Ends(write.dot(), atVisible(mark, order)));
                             }
                         }));

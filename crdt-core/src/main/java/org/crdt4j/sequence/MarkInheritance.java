@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.crdt4j.causality.Dot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,19 @@ final class MarkInheritance {
     record Correction(
             int start, int end, String name, @Nullable Object value, boolean exactly) {}
 
+    /* the start of the key of a correction, which continues with its event */
+    private static final String CORRECTION = "~";
+
     private MarkInheritance() {}
+
+    static String keyOf(Dot correction) {
+        return CORRECTION + correction;
+    }
+
+    /** Returns whether a mark is meant only for typed text, and not for the removed characters that it covers too. */
+    static boolean isCorrection(String key) {
+        return key.startsWith(CORRECTION);
+    }
 
     /** Returns the marks to write after a local edit, so that the inserted text has the marks that a user expects. */
     static List<Correction> corrections(RichStore before, RichStore after) {

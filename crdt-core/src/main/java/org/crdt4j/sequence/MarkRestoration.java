@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.DotFun;
@@ -33,13 +36,51 @@ final class MarkRestoration {
     Map<String, DotFun<Stamped<Mark>>> writes(ReplicaContext context) {
         Map<String, DotFun<Stamped<Mark>>> writes = new HashMap<>();
         for (MarkWrite write : MarkWrite.lastUnder(affectedKeys(), store)) {
-            Mark mark = MarkEnds.canPlace(write.mark(), order) ? placed(write) : null;
-            if (mark != null && !mark.equals(MarkEnds.atVisible(write.mark(), order))) {
-                reversal.moved(write.key(), write.mark(), mark);
-                writes.put(write.key(), write.again(mark, context));
+            if (!MarkEnds.canPlace(write.mark(), order)) {
+                continue;
+            }
+            List<Mark> parts = MarkInheritance.isCorrection(write.key()) ? partsOf(write) : List.of(placed(write));
+            if (!parts.get(0).equals(MarkEnds.atVisible(write.mark(), order))) {
+                reversal.moved(write.key(), write.mark(), parts.get(0));
+                writes.put(write.key(), write.again(parts.get(0), context));
+            }
+            for (Mark part : parts.subList(1, parts.size())) {
+                DotFun<Stamped<Mark>> further = write.again(part, context);
+                writes.put(MarkInheritance.keyOf(further.dot(0)), further);
             }
         }
         return writes;
+    }
+
+    /* A correction reaches up to the next visible character, but restored ones get it only if they had it when they were removed. */
+    private List<Mark> partsOf(MarkWrite correction) {
+        Mark mark = correction.mark();
+        BitSet restored = new BitSet();
+        for (Names.Range range : reversal.own.of(reversal.own.old()).visibleIn(order)) {
+            int index = order.indexOf(order.get(range.name()));
+            restored.set(index, index + range.length());
+        }
+        BitSet covered = indexesOf(mark);
+        covered.andNot(restored);
+        if (reversal.ends.containsKey(correction.key()) || reversal.restoredMarks.contains(correction.key())) {
+            restored.and(indexesOf(placed(correction)));
+            covered.or(restored);
+        }
+        List<Mark> parts = new ArrayList<>(1);
+        for (int from = covered.nextSetBit(0); from >= 0; ) {
+            int to = covered.nextClearBit(from);
+            parts.add(MarkEnds.between(mark, from, to, order));
+            from = covered.nextSetBit(to);
+        }
+        int start = mark.startIn(order);
+        return parts.isEmpty() ? List.of(MarkEnds.between(mark, start, start, order)) : parts;
+    }
+
+    private BitSet indexesOf(Mark mark) {
+        BitSet indexes = new BitSet();
+        int from = mark.startIn(order);
+        indexes.set(from, Math.max(from, mark.endIn(order)));
+        return indexes;
     }
 
     /** Returns the keys of the marks that may have to be moved. */

@@ -2,7 +2,9 @@
 package org.crdt4j.sequence;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.crdt4j.causality.Dot;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ final class Reversal {
 
     /** The ends of marks that the step has recorded, by key. */
     final Map<String, MarkEnds.Ends> ends = new HashMap<>();
+
+    /** The keys of the marks that the step has removed, and that are written again. */
+    final Set<String> restoredMarks = new HashSet<>();
 
     Reversal(Renaming since) {
         this.since = since;

@@ -218,7 +218,7 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
             RichStore before = store();
             edit(edits);
             for (MarkInheritance.Correction missing : MarkInheritance.corrections(before, store())) {
-                write(missing.start(), missing.end(), missing.name(), missing.value(), missing.exactly());
+                write(markOf(missing.start(), missing.end(), missing.name(), missing.value(), missing.exactly()), true);
             }
         });
     }
@@ -269,23 +269,24 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
         if (value != null) {
             replicaContext().admit(value);
         }
-        if (start == end) {
-            return nothing();
-        }
+        return start == end ? nothing() : write(markOf(start, end, name, value, exactly), false);
+    }
+
+    private Mark markOf(int start, int end, String name, @Nullable Object value, boolean exactly) {
         Order order = order();
         Dot first = Cursors.nameAt(order, start);
         Dot last = exactly ? Cursors.nameAt(order, end - 1) : end == length() ? null : Cursors.nameAt(order, end);
-        return write(new Mark(name, value, first, last, exactly));
+        return new Mark(name, value, first, last, exactly);
     }
 
-    /* writes a mark, and removes the older ones that it hides completely */
-    private Causal<RichStore> write(Mark mark) {
+    /* writes a mark, and removes the older ones that it hides completely; a correction leaves those that an undo may restore */
+    private Causal<RichStore> write(Mark mark, boolean isCorrection) {
         MarkRanges ranges = MarkRanges.of(store());
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
-        ranges.keysCoveredBy(mark).forEach(key -> touched.put(key, DotFun.empty()));
+        ranges.keysCoveredBy(mark).stream().filter(key -> !isCorrection || MarkInheritance.isCorrection(key)).forEach(key -> touched.put(key, DotFun.empty()));
         HybridTimestamp time = replicaContext().nextTimestamp(ranges.index().latest());
         Dot event = replicaContext().nextDot();
-        touched.put(event.toString(), DotFun.of(event, new Stamped<>(time, mark)));
+        touched.put(isCorrection ? MarkInheritance.keyOf(event) : event.toString(), DotFun.of(event, new Stamped<>(time, mark)));
         return replace(touched);
     }
 

@@ -179,6 +179,45 @@ class RichTextTest {
     }
 
     @Test
+    void undo_restoresTheEndOfALink_afterAnotherUserHasTypedThere() {
+        bob.append("see the map");
+        bob.markExactly(4, 11, "link", "map");
+        exchange();
+        ann.delete(7, 11);
+        exchange();
+        bob.insert(7, "!");
+        exchange();
+        assertEquals("[]see [link]the[]!", shown(ann));
+
+        assertTrue(ann.undo());
+        exchange();
+
+        assertEquals("[]see [link]the[]![link] map", shown(ann));
+    }
+
+    @Test
+    void undo_restoresALink_thatLiesBehindWhatAnotherUserHasTyped() {
+        bob.append("one two");
+        bob.markExactly(0, 3, "link", "first");
+        bob.markExactly(4, 7, "link", "second");
+        exchange();
+        ann.delete(2, 7);
+        exchange();
+        bob.insert(2, "!");
+        bob.delete(2, 3);
+        exchange();
+
+        assertTrue(ann.undo());
+        exchange();
+        assertTrue(bob.undo());
+        exchange();
+
+        assertEquals(Map.of(), ann.marksAt(ann.toString().indexOf('!')));
+        assertEquals(Map.of("link", "first"), ann.marksAt(ann.toString().indexOf("e t")));
+        assertEquals(Map.of("link", "second"), ann.marksAt(ann.toString().indexOf("two")));
+    }
+
+    @Test
     void undo_takesAnUnmarkBack() {
         ann.append("red door");
         ann.markExactly(0, 3, "link", "https://red.example");
