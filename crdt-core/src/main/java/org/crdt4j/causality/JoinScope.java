@@ -15,6 +15,8 @@ public final class JoinScope {
     /* the scope of the whole join, if its object is mended afterwards */
     private @Nullable JoinScope mended;
     private boolean isMendingRequested;
+    private @Nullable DotCover stateSeen;
+    private boolean isOfWholeState;
 
     /**
      * Creates a scope.
@@ -82,6 +84,25 @@ public final class JoinScope {
     @InternalApi
     public void offerMending() {
         mended = this;
+    }
+
+    /** Declares that the other side is the state of a peer, see {@link #stateSeen} and {@link #isOfWholeState}. */
+    @InternalApi
+    public void declareState(DotCover seen, boolean isWhole) {
+        stateSeen = seen;
+        isOfWholeState = isWhole;
+    }
+
+    /** Returns whether a replica is joining the state of a peer, of which nothing was left out. */
+    @InternalApi
+    public boolean isOfWholeState() {
+        return mended != null && mended.isOfWholeState;
+    }
+
+    /** Returns all that the sender has seen if a replica is joining its state or a part of that; otherwise null. */
+    @InternalApi
+    public @Nullable DotCover stateSeen() {
+        return mended == null ? null : mended.stateSeen;
     }
 
     /** Returns whether a request for mending would be followed. */

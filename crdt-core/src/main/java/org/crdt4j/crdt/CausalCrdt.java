@@ -172,7 +172,24 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
             delta.addSeenTo(replicaContext.context());
             return true;
         }
-        return join(delta, seen, senderSaw);
+        return join(delta, new JoinScope(seen, senderSaw, owner()));
+    }
+
+    /**
+     * Like {@link #join(Causal, DotCover)}, for the state of a peer.
+     *
+     * @param isWhole whether the state has also what this replica does not lack
+     */
+    @InternalApi
+    public final boolean joinState(Causal<S> state, DotCover senderSaw, boolean isWhole) {
+        DotCover seen = replicaContext.seen();
+        if (take(state.store(), seen, senderSaw)) {
+            state.addSeenTo(replicaContext.context());
+            return true;
+        }
+        JoinScope scope = new JoinScope(seen, senderSaw, owner());
+        scope.declareState(state.seen().or(senderSaw), isWhole);
+        return join(state, scope);
     }
 
     /**
@@ -197,8 +214,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         owner = editor;
     }
 
-    private boolean join(Causal<S> delta, DotCover seen, DotCover senderSaw) {
-        JoinScope scope = new JoinScope(seen, senderSaw, owner());
+    private boolean join(Causal<S> delta, JoinScope scope) {
         if (replicaContext instanceof Tentative) {
             scope.offerMending();
         }
@@ -243,7 +259,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
 
     /* Joins a delta of new local events. Their dots are in the context already, so the context must not be asked whether they are new. */
     final Causal<S> joinOwn(Causal<S> delta) {
-        join(delta, DotCover.NONE, delta.context());
+        join(delta, new JoinScope(DotCover.NONE, delta.context(), owner()));
         return commit(store, delta);
     }
 

@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.compaction.Compactor;
 import org.crdt4j.replica.compaction.Retention;
+import org.crdt4j.replica.exchange.ExchangeFile;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
 import org.crdt4j.replica.exchange.RefusedByPeers;
@@ -479,6 +481,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         List<Incoming> opened = decoder().decodeAll(messages);
         opened.forEach(this::compactBefore);
         return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
+    }
+
+    @Override
+    public List<Refusal> importFrom(Path file) {
+        return ExchangeFile.read(file, messages -> {
+            List<Incoming> opened = decoder().decodeAll(messages);
+            return replicaLock.changing(() -> mending.importing(() -> protocol().reception.receiveAll(opened)), true);
+        });
     }
 
     /* a server may only answer, and never create a digest */

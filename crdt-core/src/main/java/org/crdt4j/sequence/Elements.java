@@ -356,7 +356,8 @@ final class Elements {
         }
     }
 
-    private static CausalContext without(CausalContext names, DotCover seen) {
+    /** Returns the names that a cover lacks. */
+    static CausalContext without(CausalContext names, DotCover seen) {
         if (names.isEmpty()) {
             return names;
         }
@@ -403,6 +404,49 @@ final class Elements {
             }
         }
         return removed.snapshot();
+    }
+
+    /** Returns those of some names that are removed, or that are absent although they were seen. */
+    CausalContext goneOf(CausalContext names, DotCover seen) {
+        MutableCausalContext gone = new MutableCausalContext();
+        DotCover absent = seen.or(removedElsewhere());
+        names.forEachInterval((origin, first, last) -> {
+            for (long low = first; low <= last; ) {
+                Span span = find(origin, low);
+                long high = span == null
+                        ? absent.alikeUntil(origin, low, gapUntil(origin, low, last))
+                        : Math.min(last, span.last());
+                if (span == null ? absent.covers(origin, low) : span.isRemoved()) {
+                    gone.addInterval(origin, low, high);
+                }
+                low = high + 1;
+            }
+        });
+        return gone.snapshot();
+    }
+
+    /** Gives removed elements the units of their visible copies, which begin at a name. Returns whether there were any. */
+    boolean revive(Names.Range originals, Dot firstCopy) {
+        ReplicaId origin = originals.origin();
+        long shift = firstCopy.counter() - originals.first();
+        boolean isChanged = false;
+        for (long low = originals.first(); low <= originals.last(); ) {
+            Span old = find(origin, low);
+            Span copy = find(firstCopy.replica(), low + shift);
+            long high = old == null ? gapUntil(origin, low, originals.last()) : Math.min(originals.last(), old.last());
+            high = copy == null
+                    ? gapUntil(firstCopy.replica(), low + shift, high + shift) - shift
+                    : Math.min(high, copy.last() - shift);
+            if (old != null && old.isRemoved() && copy != null && !copy.isRemoved()) {
+                Span part = old.part(low, high, content);
+                Object units = copy.part(low + shift, high + shift, content).units();
+                cut(old, low, high, false);
+                put(new Span(origin, low, part.length(), part.parent(), part.left(), units));
+                isChanged = true;
+            }
+            low = high + 1;
+        }
+        return isChanged;
     }
 
     /**

@@ -25,6 +25,10 @@ record Names(List<Range> ranges) {
             return new Dot(origin, first);
         }
 
+        boolean overlaps(Range other) {
+            return first <= other.last() && other.first <= last() && origin.equals(other.origin);
+        }
+
         Range upTo(long high) {
             return high >= last() ? this : new Range(origin, first, (int) (high - first) + 1);
         }

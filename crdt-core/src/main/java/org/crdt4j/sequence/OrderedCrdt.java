@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -287,13 +288,11 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     final Renaming mend(Strays strays, Predicate<Dot> isOwn) {
         announce(strays.announcement(store()));
         for (Names.Range range : new Names(strays.removedCopies()).visibleIn(order())) {
-            if (order().shows(range.name())) { // an element that was put back twice is listed twice
-                int from = order().indexOf(order().get(range.name()));
-                removeUnits(from, from + range.length());
-            }
+            int from = order().indexOf(order().get(range.name()));
+            removeUnits(from, from + range.length());
         }
         Renaming renaming = new Renaming();
-        for (Strays.Group group : strays.groupsIn(order())) {
+        for (Strays.Group group : strays.groupsIn(store())) {
             List<Names.Range> own = group.names().ranges().stream()
                     .filter(range -> isOwn.test(range.name()))
                     .toList();
@@ -329,9 +328,30 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
             removeUnits(from, from + range.length());
             done += range.length();
         }
+        List<Names.Range> originals = new ArrayList<>();
+        names.ranges().forEach(range -> Names.append(originals, range));
+        long firstNote = replicaContext().nextEvents(Move.NOTE * originals.size());
         int index = group.indexIn(order());
         insertUnits(index, units);
-        return new Renaming(names, Names.in(order(), index, index + count), false);
+        Names copies = Names.in(order(), index, index + count);
+        note(originals, firstNote, copies.first());
+        return new Renaming(names, copies, false);
+    }
+
+    private void note(List<Names.Range> originals, long firstNote, Dot firstCopy) {
+        ReplicaId self = firstCopy.replica();
+        List<Span> notes = new ArrayList<>();
+        long note = firstNote;
+        long copy = firstCopy.counter();
+        for (Names.Range range : originals) {
+            notes.addAll(new Move(new Dot(self, note), range, new Dot(self, copy)).spans());
+            note += Move.NOTE;
+            copy += range.length();
+        }
+        Content content = store().content();
+        SequenceStore said = SequenceStore.of(new Elements(content, notes, CausalContext.empty()), content, true);
+        CausalContext names = CausalContext.of(said);
+        commit(store().join(said, new JoinScope(DotCover.NONE, names, owner())), said, names);
     }
 
     @Override

@@ -82,18 +82,18 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
         }
         RichStore joined = with(text.join(other.text, scope, () -> endsOf(joinedMarks)), joinedMarks);
         if (!joinedMarks.isEmpty()) {
-            joined.noteChangeFrom(this, !other.text.isPartial(), scope);
+            joined.noteChangeFrom(this, other.text, scope);
         }
         return joined;
     }
 
-    private void noteChangeFrom(RichStore before, boolean isRebuilt, JoinScope scope) {
+    private void noteChangeFrom(RichStore before, SequenceStore theirs, JoinScope scope) {
         MarkCollector collector = collector();
         boolean[] isDue = {collector.hasOpenRequests()};
         DotCover seen = scope.mine().or(scope.theirs());
         BiConsumer<String, @Nullable DotFun<Stamped<Mark>>> check = (key, writes) -> MarkWrite.under(key, writes)
                 .forEach(write -> isDue[0] |= MarkRequests.needsAttention(write, text, seen));
-        if (isRebuilt) {
+        if (!theirs.isPartial()) {
             collector.invalidate();
             marks.forEach(check); // an end that was still to come may turn out to be dropped
         }
@@ -110,6 +110,9 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
             collector.requestMending();
             collector.invalidate();
             scope.requestMending();
+            if (scope.isOfWholeState() && !text.hasStrays() && !text.isEmpty() && !text.isPartial()) {
+                text.note(Strays.ofMarks(theirs), scope);
+            }
         }
     }
 

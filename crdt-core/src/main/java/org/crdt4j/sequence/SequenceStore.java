@@ -22,6 +22,7 @@ import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.crdt.Stability;
+import org.crdt4j.internal.AsMade;
 import org.crdt4j.internal.Tentative;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,9 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         private final @Nullable Owner owner;
         private volatile @Nullable SequenceStore arranged;
         private @Nullable DeltaIntegrator integrator;
+
+        /* the notes among the elements, found on demand */
+        private @Nullable Moves moves;
 
         /* passed on to later versions; none is a part of the value */
         private @Nullable Tombstones tombstones;
@@ -186,7 +190,25 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     SequenceStore editable(@Nullable Owner editor) {
         return body.order != null && editor != null && body.owner == editor
                 ? this
-                : new SequenceStore(content, waiting().copy(), order().copy(), false, editor).after(this);
+                : copy(editor);
+    }
+
+    private SequenceStore copy(@Nullable Owner editor) {
+        SequenceStore copy = new SequenceStore(content, waiting().copy(), order().copy(), false, editor).after(this);
+        copy.body.moves = body.order == null ? moves() : body.moves;
+        return copy;
+    }
+
+    /** Returns what was put back under new names. */
+    Moves moves() {
+        Moves known = body.moves;
+        if (known == null) {
+            known = change == null ? Moves.in(all()) : Moves.NONE;
+            if (!body.partial) {
+                body.moves = known;
+            }
+        }
+        return known;
     }
 
     /**
@@ -207,8 +229,8 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (droppable.isEmpty()) {
             return this;
         }
-        droppable = droppable.minus(needed.get());
         Elements present = all();
+        droppable = droppable.minus(needed.get()).minus(Moves.in(present).neededIn(present));
         List<Span> spans = present.merged();
         stability.spent(spans.size());
         List<Span> left = TombstoneCollector.withoutLeaves(spans, droppable, content);
@@ -222,6 +244,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         tombstones().noteLeft(rest);
         SequenceStore smaller = of(rest, content, false).arranged().after(this);
         smaller.order().removals = order().removals;
+        smaller.body.moves = Moves.in(rest);
         return smaller;
     }
 
@@ -276,7 +299,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         body.hasRaised |= !orphans.raisedHere().isEmpty();
     }
 
-    private void note(Strays strays, JoinScope scope) {
+    void note(Strays strays, JoinScope scope) {
         body.strays = Stream.concat(Stream.of(strays), body.strays.stream()).toList();
         scope.requestMending();
     }
@@ -319,6 +342,41 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (this == other) {
             return this;
         }
+        Moves theirs = other.moves();
+        if (!scope.offersMending() || (theirs.isEmpty() && moves().isEmpty())) {
+            SequenceStore joined = joinElements(other, scope, needed);
+            if (!theirs.isEmpty()) {
+                joined.body.moves = null;
+            }
+            return joined;
+        }
+        return joinMoves(other, theirs, scope, needed);
+    }
+
+    private SequenceStore joinMoves(
+            SequenceStore other, Moves theirs, JoinScope scope, Supplier<CausalContext> needed) {
+        CausalContext obsolete = moves().obsoleteCopies(this::all, other.all(), theirs, !other.body.partial, scope);
+        Moves fresh = theirs.unknownTo(scope.mine());
+        /* the originals go with the note, also if an upload has sent them as they were made */
+        boolean isPushed = !fresh.isEmpty() && scope.stateSeen() == null;
+        SequenceStore joined = joinElements(isPushed ? other.without(fresh.originals()) : other, scope, needed);
+        if (!fresh.isEmpty()) {
+            joined.body.moves = null;
+        }
+        if (!obsolete.isEmpty() && !joined.isEmpty()) {
+            joined.note(Strays.ofCopies(obsolete), scope);
+        }
+        return joined;
+    }
+
+    private SequenceStore without(CausalContext names) {
+        Elements rest = all().copy();
+        JoinScope plain = new JoinScope(DotCover.NONE, DotCover.NONE, null);
+        rest.join(Elements.ofRemoved(content, names), false, false, plain, new Orphans(content));
+        return of(rest, content, body.partial);
+    }
+
+    private SequenceStore joinElements(SequenceStore other, JoinScope scope, Supplier<CausalContext> needed) {
         if (!body.partial && other.body.partial && other.body.order == null) {
             return integrate(other, scope);
         }
@@ -346,6 +404,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         }
         if (isOwn && body.partial != isWhole) {
             body.arranged = null;
+            body.moves = null;
             tombstones().invalidate();
             note(orphans);
             return this;
@@ -358,6 +417,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             result.body.tombstones.invalidate();
         }
         result.note(orphans);
+        Strays arrived = scope.isOfWholeState() ? Strays.ofSender(other, joined, scope.mine()) : null;
+        if (arrived != null && result.mayBeCompacted()) {
+            result.note(arrived, scope);
+        }
         boolean isAnnounced = other.body.partial && !orphans.raisedThere().isEmpty();
         if (scope.offersMending() && orphans.hasDisplaced() && (isAnnounced || result.mayBeCompacted())) {
             result.note(Strays.of(order(), joined, orphans), scope);
@@ -376,7 +439,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
         if (scope.offersMending() && !orphans.raisedHere().isEmpty() && target.mayBeCompacted()) {
             target.note(Strays.onArrival(orphans), scope);
         }
-        changed |= target.followRemoval(delta.elements(), scope);
         if (target.integrator().isSlow()) {
             scope.markChanged();
             return of(target.all(), content, false).after(target).joinAll(delta, scope, new Orphans(content));
@@ -386,23 +448,6 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return target;
         }
         return this;
-    }
-
-    /* Only a pushed event that does nothing but remove shows that a user has removed an element which this replica has put back. A row,
-     * which may come with no context, also names the elements that were removed to put them back. */
-    private boolean followRemoval(Elements delta, JoinScope scope) {
-        Renaming putBack = body.tombstones == null ? null : body.tombstones.putBack();
-        if (putBack == null
-                || !scope.offersMending()
-                || scope.theirs() == DotCover.NONE
-                || !delta.spans().isEmpty()) {
-            return false;
-        }
-        Strays strays = Strays.ofRemoval(delta.removedElsewhere(), putBack);
-        if (strays != null) {
-            note(strays, scope);
-        }
-        return strays != null;
     }
 
     private DeltaIntegrator integrator() {
@@ -434,7 +479,9 @@ public final class SequenceStore implements DotStore<SequenceStore> {
 
     @Override
     public SequenceStore within(DotCover window) {
-        return of(all().within(window), content, body.partial);
+        Elements present = all();
+        Elements source = window instanceof AsMade ? Moves.in(present).undoneIn(present) : present;
+        return of(source.within(window), content, body.partial);
     }
 
     @Override

@@ -10,16 +10,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.MutableCausalContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a join has raised below the start, until the replica has made the event that this calls for: see the overview of this package.
  *
- * @param former the order before the join; null if the elements were raised on arrival, so that their place is unknown here
+ * @param former the order before the join, or that of the sender; null if the elements were raised on arrival, so that their place is unknown here
  * @param moved the raised elements and their descendants
  * @param unannounced the raised elements of which other replicas may not know
- * @param removedCopies elements that this replica has put back while another one removed their originals
+ * @param removedCopies elements that were put back and have to go, see {@link Moves#obsoleteCopies}
  */
 record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced, List<Names.Range> removedCopies) {
 
@@ -62,35 +63,55 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
         return new Strays(null, CausalContext.empty(), orphans.raisedHere(), List.of());
     }
 
-    /** Returns the copies of removed elements, null if none of them was put back. */
-    static @Nullable Strays ofRemoval(CausalContext removed, Renaming putBack) {
+    static Strays ofCopies(CausalContext obsolete) {
         List<Names.Range> copies = new ArrayList<>();
-        for (Names.Range old : putBack.old().ranges()) {
-            for (long low = old.first(); low <= old.last(); ) {
-                long high = removed.alikeUntil(old.origin(), low, old.last());
-                if (removed.covers(old.origin(), low)) {
-                    copies.addAll(putBack.of(Names.of(old.origin(), low, (int) (high - low) + 1))
-                            .ranges());
-                }
-                low = high + 1;
+        obsolete.forEachInterval((origin, first, last) -> {
+            for (long low = first; low <= last; low += Integer.MAX_VALUE) {
+                copies.add(new Names.Range(origin, low, (int) Math.min(Integer.MAX_VALUE, last - low + 1)));
             }
-        }
-        return copies.isEmpty() ? null : new Strays(null, CausalContext.empty(), List.of(), copies);
+        });
+        return new Strays(null, CausalContext.empty(), List.of(), copies);
     }
 
     static Strays of(Order former, Elements joined, Orphans orphans) {
         Set<Dot> raised = new HashSet<>(orphans.raisedHere());
         raised.addAll(orphans.raisedThere());
+        return new Strays(former, descendants(joined, top -> raised.contains(top.name())), orphans.raisedHere(), List.of());
+    }
+
+    /**
+     * Returns the new elements of a whole state that lie elsewhere after the join, null if nothing of it is raised.
+     *
+     * @param seen what this side had seen before
+     */
+    static @Nullable Strays ofSender(SequenceStore sender, Elements joined, DotCover seen) {
+        Elements theirs = sender.all();
+        Predicate<Span> isRaised = top -> {
+            Span there = top.parent() == null ? theirs.find(top.origin(), top.first()) : null;
+            return there != null && (there.first() < top.first() || there.parent() != null);
+        };
+        if (joined.spans().stream().noneMatch(isRaised)) {
+            return null;
+        }
+        return new Strays(sender.order(), Elements.without(descendants(joined, isRaised), seen), List.of(), List.of());
+    }
+
+    /** Returns the order of a whole state, in which the marks that it has brought have their places. */
+    static Strays ofMarks(SequenceStore sender) {
+        return new Strays(sender.order(), CausalContext.empty(), List.of(), List.of());
+    }
+
+    private static CausalContext descendants(Elements joined, Predicate<Span> isTop) {
         SpanTree tree = new SpanTree(joined.spans());
-        MutableCausalContext moved = new MutableCausalContext();
-        tree.below(top -> raised.contains(top.name())).stream()
+        MutableCausalContext names = new MutableCausalContext();
+        tree.below(isTop).stream()
                 .mapToObj(tree::span)
-                .forEach(span -> moved.addInterval(span.origin(), span.first(), span.last()));
-        return new Strays(former, moved.snapshot(), orphans.raisedHere(), List.of());
+                .forEach(span -> names.addInterval(span.origin(), span.first(), span.last()));
+        return names.snapshot();
     }
 
     /** Returns the moved elements that are still visible, from left to right. */
-    List<Group> groupsIn(Order now) {
+    List<Group> groupsIn(SequenceStore now) {
         List<Group> groups = new ArrayList<>();
         List<Names.Range> strayed = new ArrayList<>();
         Dot previous = null;
@@ -111,9 +132,20 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
         return groups;
     }
 
-    /* each of the ranges is in one run of the present order, so it has moved completely or not at all */
-    private List<Names.Range> survivors(Order now) {
-        return former == null ? List.of() : Names.in(former, 0, former.length()).visibleIn(now);
+    /* each of the ranges has moved completely or not at all */
+    private List<Names.Range> survivors(SequenceStore now) {
+        if (former == null) {
+            return List.of();
+        }
+        List<Names.Range> parts = new ArrayList<>();
+        for (Names.Range range : now.moves().visibleIn(now.order(), Names.in(former, 0, former.length()))) {
+            for (long low = range.first(); low <= range.last(); ) {
+                long high = moved.alikeUntil(range.origin(), low, range.last());
+                parts.add(new Names.Range(range.origin(), low, (int) (high - low) + 1));
+                low = high + 1;
+            }
+        }
+        return parts;
     }
 
     /**
@@ -127,17 +159,20 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
             return;
         }
         List<Names.Range> own = new ArrayList<>(putBack.of(putBack.old()).visibleIn(now));
-        survivors(now).stream()
+        survivors(store.text()).stream()
                 .filter(range -> moved.covers(range.name()) && isOwn.test(range.name()))
                 .forEach(own::add);
+        Moves moves = store.text().moves();
+        CausalContext originals = moves.originals();
         for (MarkWrite write : MarkWrite.lastUnder(store.marks().keys(), store)) {
             Mark mark = write.mark();
             if (mark.isPlacedIn(former)) {
                 Names covered = putBack.of(Names.in(former, mark.startIn(former), mark.endIn(former)));
-                Mark meant = covering(new Names(covered.visibleIn(now)), mark, now);
+                Mark meant = covering(new Names(moves.visibleIn(now, covered)), mark, now);
                 boolean isWrong = mark.isPlacedIn(now)
                         ? isLeftBehind(mark.first(), now, isOwn)
                                 || isLeftBehind(mark.end(), now, isOwn)
+                                || (isOwn.test(write.dot()) && hasEndIn(originals, mark))
                                 || differAt(own, mark, meant, now)
                         : meant.startIn(now) < meant.endIn(now) && (isOwn.test(write.dot()) || !own.isEmpty());
                 if (isWrong) {
@@ -153,6 +188,10 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
         }
         int to = mark.end() == null ? now.length() : indexOf(names.last(), now) + 1;
         return MarkEnds.between(mark, indexOf(names.first(), now), to, now);
+    }
+
+    private static boolean hasEndIn(CausalContext names, Mark mark) {
+        return names.covers(mark.first()) || (mark.end() != null && names.covers(mark.end()));
     }
 
     private boolean isLeftBehind(@Nullable Dot end, Order now, Predicate<Dot> isOwn) {
@@ -181,10 +220,12 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
         List<Span> spans = store.all().merged();
         SpanTree removed = new SpanTree(spans.stream().filter(Span::isRemoved).toList());
         BitSet belowRaised = removed.below(top -> raised.contains(top.name()));
+        CausalContext notes = store.moves().notes();
         List<Span> heads = new ArrayList<>();
         for (Span span : spans) {
             int parent = removed.indexOf(span.parent());
-            if (raised.contains(span.name()) || (parent != SpanTree.NONE && belowRaised.get(parent))) {
+            boolean isBelow = parent != SpanTree.NONE && belowRaised.get(parent) && !notes.covers(span.name());
+            if (raised.contains(span.name()) || isBelow) {
                 heads.add(span.part(span.first(), span.first(), store.content()).belowStart());
             }
         }

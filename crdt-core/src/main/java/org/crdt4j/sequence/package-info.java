@@ -18,12 +18,14 @@
  *   <li>A replica that lacks the parent <i>raises</i> the element below the start ({@code Orphans}), and announces that in an event.
  *       "Below the start" wins in every join, so all replicas have the same order again.
  *   <li>The author had the parent until then. It removes its elements and inserts them again beside their former neighbours
- *       ({@code Strays}). Only the author does, so nothing is doubled.
+ *       ({@code Strays}). A replica that imports a file does so in the author's stead, by the order in the file.
  *   <li>The place of a mark is requested and answered in the same way ({@code MarkRequests}).
  * </ol>
  *
- * <p>These are ordinary events in the released formats. The price is that the elements get new names, so a removal that is concurrent to
- * the second step misses them, unless it reaches the author as a push. Moving them under their old names would need a new format, and concurrent moves can form cycles.
+ * <p>These are ordinary events in the released formats. The elements get new names, since moving them under the old ones would need a new
+ * format, and concurrent moves can form cycles. So a note says which are copies of which ({@code Move}). The first replica that has both
+ * the note and a concurrent removal of an original removes the copy, and of two copies the second ({@code Moves}). Price: four tombstones
+ * for each range, for as long as a copy is visible. Releases before 0.3.0 pass notes on, but do not act on them.
  */
 @NullMarked
 package org.crdt4j.sequence;

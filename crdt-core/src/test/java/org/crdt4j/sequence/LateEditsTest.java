@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +19,7 @@ import org.crdt4j.replica.InMemoryStorage;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedRichText;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an office and a ship see when the office compacts after many more deletions than a text keeps in any case. */
 class LateEditsTest {
@@ -176,6 +178,39 @@ class LateEditsTest {
         churnAndCompact();
 
         exchange();
+
+        assertEquals(
+                List.of(new Passage("Head. ", Map.of()), new Passage("Tail.", Map.of("bold", true))),
+                inOffice.passages());
+    }
+
+    @Test
+    void importedText_getsItsPlaceAndItsMarks_withoutItsAuthor(@TempDir Path directory) {
+        inOffice.append("Hello big world");
+        exchange();
+        onShip.append(", at sea");
+        onShip.markExactly(20, 23, "link", "map");
+        ship.exportTo(directory.resolve("ship"));
+        delete(office, 9, 15);
+        churnAndCompact();
+
+        office.importFrom(directory.resolve("ship"));
+
+        assertEquals(
+                List.of(new Passage("Hello big, at ", Map.of()), new Passage("sea", Map.of("link", "map"))),
+                inOffice.passages());
+    }
+
+    @Test
+    void importedMark_thatEndsAtDroppedText_isShownWithoutItsAuthor(@TempDir Path directory) {
+        inOffice.append("Head. Tail. Draft");
+        exchange();
+        onShip.mark(6, 11, "bold", true);
+        ship.exportTo(directory.resolve("ship"));
+        delete(office, 11, 17);
+        churnAndCompact();
+
+        office.importFrom(directory.resolve("ship"));
 
         assertEquals(
                 List.of(new Passage("Head. ", Map.of()), new Passage("Tail.", Map.of("bold", true))),

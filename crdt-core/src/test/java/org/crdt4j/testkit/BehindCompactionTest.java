@@ -78,6 +78,19 @@ class BehindCompactionTest {
 
     @ParameterizedTest
     @MethodSource("all")
+    void nothingDeletedReturns_whileElementsArePutBack(Edited subject) {
+        check(subject, 3, seed -> {
+            Cluster cluster = new Cluster(subject, seed, true);
+            cluster.separate();
+
+            cluster.reuniteWhileDeleting();
+
+            cluster.agreed();
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
     void compaction_changesNoOrder(Edited subject) {
         check(subject, 1, seed -> {
             Cluster compacting = new Cluster(subject, seed, true);
@@ -170,6 +183,26 @@ class BehindCompactionTest {
                     if (random.nextInt(5) == 0) {
                         compact(anyOf(all), all);
                     }
+                }
+            }
+            settle(all);
+        }
+
+        /* what was raised is at the start or at the end */
+        void reuniteWhileDeleting() {
+            for (int count = 0; count < 30; count++) {
+                pull(anyOf(all), anyOf(all));
+                subject.update(anyOf(all), live -> {
+                    List<String> elements = Edited.elementsOf(live);
+                    int depth = random.nextInt(4);
+                    if (depth < elements.size()) {
+                        int index = random.nextBoolean() ? depth : elements.size() - 1 - depth;
+                        expected.remove(elements.get(index));
+                        Edited.remove(live, index, index + 1);
+                    }
+                });
+                if (random.nextInt(5) == 0) {
+                    compact(anyOf(all), all.subList(0, 3));
                 }
             }
             settle(all);

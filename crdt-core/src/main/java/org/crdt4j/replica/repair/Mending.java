@@ -2,9 +2,11 @@
 package org.crdt4j.replica.repair;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
@@ -28,6 +30,9 @@ public final class Mending implements Upkeep {
     private CausalContext inherited = CausalContext.empty();
     private boolean hasMended;
 
+    /* the version before the import that is under way, if any */
+    private @Nullable VersionVector beforeImport;
+
     public Mending(ReplicaState state, Updates updates, Listeners listeners) {
         this.state = state;
         this.updates = updates;
@@ -39,6 +44,16 @@ public final class Mending implements Upkeep {
         long last = before == null ? 0 : state.version().get(before);
         if (before != null && last > 0) {
             inherited = CausalContext.ofInterval(before, 1, last);
+        }
+    }
+
+    /** Receives messages of a file, and answers for their new events, since the authors may never hear of what needs mending. */
+    public <R> R importing(Supplier<R> reception) {
+        beforeImport = state.version();
+        try {
+            return reception.get();
+        } finally {
+            beforeImport = null;
         }
     }
 
@@ -88,6 +103,6 @@ public final class Mending implements Upkeep {
     }
 
     private boolean isOwn(Dot event) {
-        return event.replica().id() == state.id().id() || inherited.covers(event);
+        return event.replica().id() == state.id().id() || inherited.covers(event) || (beforeImport != null && !beforeImport.covers(event));
     }
 }

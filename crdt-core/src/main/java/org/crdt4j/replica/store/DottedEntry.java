@@ -224,9 +224,9 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
         CausalContext leftOut = row.leftOut();
         if (!leftOut.isEmpty() && leftOut.covers(clock().snapshot())) {
             /* the row leaves out all that was seen here: nothing can have been removed */
-            return crdt().join(new Causal<>(content.store().addition(), content.context()), DotCover.NONE);
+            return crdt().joinState(new Causal<>(content.store().addition(), content.context()), DotCover.NONE, false);
         }
-        return crdt().join(content, leftOut.isEmpty() ? senderSaw : senderSaw.without(leftOut));
+        return crdt().joinState(content, leftOut.isEmpty() ? senderSaw : senderSaw.without(leftOut), leftOut.isEmpty());
     }
 
     @Override
@@ -237,7 +237,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
     @Override
     public boolean joinAbsence(VersionVector senderSaw) {
         removals = null;
-        return crdt().join(causalType().bottom(), senderSaw);
+        return crdt().joinState(causalType().bottom(), senderSaw, true);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -14,6 +15,7 @@ import org.crdt4j.crdt.Causal;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
+import org.crdt4j.internal.AsMade;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -74,6 +76,24 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
                 entry.name(), entry.type(), codec.encode(entry.type().format(), delta));
     }
 
+    private record Window(CausalContext events) implements DotCover, AsMade {
+
+        @Override
+        public boolean covers(ReplicaId origin, long counter) {
+            return events.covers(origin, counter);
+        }
+
+        @Override
+        public long contiguous(ReplicaId origin) {
+            return events.contiguous(origin);
+        }
+
+        @Override
+        public long alikeUntil(ReplicaId origin, long low, long high) {
+            return events.alikeUntil(origin, low, high);
+        }
+    }
+
     private static final class Dotless<T extends Crdt<D, C>, D extends Delta<D>, C> extends Source<T, D, C> {
 
         Dotless(ObjectEntry<T, D, C> entry, VersionVector seen) {
@@ -126,7 +146,7 @@ abstract class Source<T extends Crdt<D, C>, D extends Delta<D>, C> {
             if (object.clock().contiguous(origin) < low) {
                 return Optional.empty();
             }
-            S part = store.within(CausalContext.ofInterval(origin, low, high));
+            S part = store.within(new Window(CausalContext.ofInterval(origin, low, high)));
             return hasLastEventIn(origin, low, high) || CausalContext.of(part).max(origin) >= low
                     ? Optional.of(new Dotted<>(object, seen, part))
                     : Optional.empty();
