@@ -487,7 +487,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     public List<Refusal> importFrom(Path file) {
         return ExchangeFile.read(file, messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
-            return replicaLock.changing(() -> mending.importing(() -> protocol().reception.receiveAll(opened)), true);
+            return replicaLock.changing(
+                    () -> mending.importing(() -> protocol().reception.receiveAll(opened)), true);
         });
     }
 

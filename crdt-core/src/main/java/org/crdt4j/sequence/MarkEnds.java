@@ -31,7 +31,9 @@ record MarkEnds(Map<String, Ends> marks) implements Step.Change {
                         (from, to, stack) -> stack.forEach(write -> {
                             Mark mark = write.mark();
                             if (!marks.containsKey(write.key())
-                                    && (MarkInheritance.isCorrection(write.key()) || mark.startIn(order) >= start || mark.endIn(order) <= end)) {
+                                    && (MarkInheritance.isCorrection(write.key())
+                                            || mark.startIn(order) >= start
+                                            || mark.endIn(order) <= end)) {
                                 marks.put(write.key(), new Ends(write.dot(), atVisible(mark, order)));
                             }
                         }));

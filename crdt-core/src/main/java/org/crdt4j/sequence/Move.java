@@ -26,7 +26,9 @@ record Move(Dot note, Names.Range originals, Dot copy) {
     static @Nullable Move at(List<Span> spans, int index) {
         Span head = spans.get(index);
         Dot first = parentOf(head, head, 0);
-        if (first == null || first.counter() < head.first() + NOTE || !first.replica().equals(head.origin())) {
+        if (first == null
+                || first.counter() < head.first() + NOTE
+                || !first.replica().equals(head.origin())) {
             return null;
         }
         Dot last = parentOf(spans.get(index + 1), head, 1);

@@ -143,7 +143,8 @@ record Moves(List<Move> all) {
                 } else {
                     all.stream()
                             .filter(move -> move.originals().overlaps(part))
-                            .sorted(Comparator.comparingLong(move -> move.originals().first()))
+                            .sorted(Comparator.comparingLong(
+                                    move -> move.originals().first()))
                             .forEach(move -> visible.addAll(move.copiesOf(part).visibleIn(order)));
                 }
             });

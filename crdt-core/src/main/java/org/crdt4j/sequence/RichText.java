@@ -283,10 +283,14 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     private Causal<RichStore> write(Mark mark, boolean isCorrection) {
         MarkRanges ranges = MarkRanges.of(store());
         Map<String, DotFun<Stamped<Mark>>> touched = new HashMap<>();
-        ranges.keysCoveredBy(mark).stream().filter(key -> !isCorrection || MarkInheritance.isCorrection(key)).forEach(key -> touched.put(key, DotFun.empty()));
+        ranges.keysCoveredBy(mark).stream()
+                .filter(key -> !isCorrection || MarkInheritance.isCorrection(key))
+                .forEach(key -> touched.put(key, DotFun.empty()));
         HybridTimestamp time = replicaContext().nextTimestamp(ranges.index().latest());
         Dot event = replicaContext().nextDot();
-        touched.put(isCorrection ? MarkInheritance.keyOf(event) : event.toString(), DotFun.of(event, new Stamped<>(time, mark)));
+        touched.put(
+                isCorrection ? MarkInheritance.keyOf(event) : event.toString(),
+                DotFun.of(event, new Stamped<>(time, mark)));
         return replace(touched);
     }
 

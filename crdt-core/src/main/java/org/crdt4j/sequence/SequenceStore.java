@@ -188,9 +188,7 @@ public final class SequenceStore implements DotStore<SequenceStore> {
 
     /** Returns this store, or a copy, with an order that an editor may change. */
     SequenceStore editable(@Nullable Owner editor) {
-        return body.order != null && editor != null && body.owner == editor
-                ? this
-                : copy(editor);
+        return body.order != null && editor != null && body.owner == editor ? this : copy(editor);
     }
 
     private SequenceStore copy(@Nullable Owner editor) {

@@ -76,7 +76,8 @@ record Strays(@Nullable Order former, CausalContext moved, List<Dot> unannounced
     static Strays of(Order former, Elements joined, Orphans orphans) {
         Set<Dot> raised = new HashSet<>(orphans.raisedHere());
         raised.addAll(orphans.raisedThere());
-        return new Strays(former, descendants(joined, top -> raised.contains(top.name())), orphans.raisedHere(), List.of());
+        return new Strays(
+                former, descendants(joined, top -> raised.contains(top.name())), orphans.raisedHere(), List.of());
     }
 
     /**

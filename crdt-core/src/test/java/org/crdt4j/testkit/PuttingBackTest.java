@@ -88,7 +88,8 @@ class PuttingBackTest {
 
     private static String value(Edited subject, Replica replica) {
         StringBuilder value = new StringBuilder(); // stays empty if the key is absent
-        subject.placement().read(replica, Edited.KEY, live -> Edited.elementsOf(live).forEach(value::append));
+        subject.placement()
+                .read(replica, Edited.KEY, live -> Edited.elementsOf(live).forEach(value::append));
         return value.toString();
     }
 
@@ -184,7 +185,10 @@ class PuttingBackTest {
     @MethodSource("ways")
     void deletionOfTheWholeObject_removesTheCopy(Edited subject, Way way) {
         putBackUnnoticed(subject);
-        office.object(subject.placement().objectOf(Edited.KEY), subject.placement().type()).delete();
+        office.object(
+                        subject.placement().objectOf(Edited.KEY),
+                        subject.placement().type())
+                .delete();
 
         way.send(office, ship);
 

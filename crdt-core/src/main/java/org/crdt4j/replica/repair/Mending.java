@@ -103,6 +103,8 @@ public final class Mending implements Upkeep {
     }
 
     private boolean isOwn(Dot event) {
-        return event.replica().id() == state.id().id() || inherited.covers(event) || (beforeImport != null && !beforeImport.covers(event));
+        return event.replica().id() == state.id().id()
+                || inherited.covers(event)
+                || (beforeImport != null && !beforeImport.covers(event));
     }
 }
