@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -483,6 +484,12 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         return replicaLock.changing(() -> protocol().reception.receiveAll(opened), true);
     }
 
+    /* the state, since single changes do not show the importer the order of a text */
+    @Override
+    public void exportTo(Path file) {
+        ExchangeFile.write(file, replicaLock.changing(() -> messagesUnderLock(VersionVector.empty(), Replies::whole)));
+    }
+
     @Override
     public List<Refusal> importFrom(Path file) {
         return ExchangeFile.read(file, messages -> {
@@ -517,8 +524,13 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     List<byte[]> deltasUnderLock(VersionVector seen) {
+        return messagesUnderLock(seen, Replies::deltas);
+    }
+
+    private List<byte[]> messagesUnderLock(
+            VersionVector seen, BiFunction<Replies, VersionVector, Iterator<byte[]>> form) {
         List<byte[]> messages = new ArrayList<>();
-        protocol().replies.deltas(prepare(seen)).forEachRemaining(messages::add);
+        form.apply(protocol().replies, prepare(seen)).forEachRemaining(messages::add);
         messages.addAll(protocol().refusedHere.noticesFor(seen));
         return messages;
     }

@@ -4,7 +4,6 @@ package org.crdt4j.replica;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -143,9 +142,7 @@ public sealed interface ReplicaExchange permits Replica {
      * @throws UncheckedIOException if it cannot be written; an existing file is unchanged
      */
     default void exportTo(Path file) {
-        List<byte[]> state = new ArrayList<>(); // not the single changes, which do not show the order of a text
-        messagesSince(VersionVector.empty()).forEachRemaining(state::add);
-        ExchangeFile.write(file, state);
+        ExchangeFile.write(file, deltasSince(VersionVector.empty()));
     }
 
     /**
