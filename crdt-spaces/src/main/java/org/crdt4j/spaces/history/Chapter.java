@@ -4,6 +4,7 @@ package org.crdt4j.spaces.history;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.spaces.store.Store.Entry;
 
@@ -45,8 +46,14 @@ record Chapter(long after, long last, Instant from, long bytes) {
         return after < position && position <= last;
     }
 
-    /* in columns, which compress better than rows */
+    /* Columns of the data pay only if the entries are alike. */
     static byte[] encode(List<Entry> entries) {
+        byte[] inRows = encode(entries, 0);
+        byte[] inColumns = encode(entries, Columns.MOST);
+        return inColumns.length < inRows.length ? inColumns : inRows;
+    }
+
+    private static byte[] encode(List<Entry> entries, int columns) {
         Bytes.Out out = new Bytes.Out().count(entries.size());
         long millis = 0;
         for (Entry entry : entries) {
@@ -54,8 +61,10 @@ record Chapter(long after, long last, Instant from, long bytes) {
             millis = entry.time().toEpochMilli();
         }
         entries.forEach(entry -> out.text(entry.author()));
-        entries.forEach(entry -> out.data(entry.data()));
-        return out.toMark();
+        entries.forEach(entry -> out.count(entry.data().length));
+        return out.count(columns)
+                .data(Columns.join(entries.stream().map(Entry::data).toList(), columns))
+                .toMark();
     }
 
     List<Entry> decode(byte[] mark) {
@@ -69,10 +78,13 @@ record Chapter(long after, long last, Instant from, long bytes) {
             millis[index] = (index == 0 ? 0 : millis[index - 1]) + in.count();
         }
         List<String> authors = Stream.generate(in::text).limit(size).toList();
+        int[] lengths = IntStream.generate(in::size).limit(size).toArray();
+        int columns = (int) Math.min(in.count(), Integer.MAX_VALUE);
+        List<byte[]> data = Columns.split(in.data(), lengths, columns);
         List<Entry> entries = new ArrayList<>(size);
         for (int index = 0; index < size; index++) {
-            entries.add(
-                    new Entry(after + 1 + index, Instant.ofEpochMilli(millis[index]), authors.get(index), in.data()));
+            entries.add(new Entry(
+                    after + 1 + index, Instant.ofEpochMilli(millis[index]), authors.get(index), data.get(index)));
         }
         return entries;
     }
