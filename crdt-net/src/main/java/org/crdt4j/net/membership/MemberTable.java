@@ -3,6 +3,7 @@ package org.crdt4j.net.membership;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * few that have them. Not thread-safe.
  */
 final class MemberTable {
+    /** How many retired members are remembered. */
+    static final int MAX_RETIRED = 128;
+
     private final int limit;
 
     /** Ordered by identity. */
@@ -28,6 +32,9 @@ final class MemberTable {
 
     /** When each absent member died or left. */
     private final SortedMap<ReplicaId, Long> gone = new TreeMap<>();
+
+    /** The absent members that are no longer listed, the oldest first. Their states stay to overrule late rumours. */
+    private final Set<ReplicaId> retired = new LinkedHashSet<>();
 
     private final Set<ReplicaId> watched = new TreeSet<>();
 
@@ -64,6 +71,27 @@ final class MemberTable {
     /** Returns all states, ordered by identity. */
     List<Rumour> beliefs() {
         return Collections.unmodifiableList(beliefs);
+    }
+
+    /** Returns the states of the members that are not retired, ordered by identity. */
+    List<Rumour> listed() {
+        return retired.isEmpty()
+                ? beliefs()
+                : beliefs.stream()
+                        .filter(belief -> !isRetired(belief.replica()))
+                        .toList();
+    }
+
+    boolean isRetired(ReplicaId member) {
+        return retired.contains(member);
+    }
+
+    /** Stops listing an absent member, until it is present again. */
+    void retire(ReplicaId member) {
+        retired.add(member);
+        if (retired.size() > MAX_RETIRED) {
+            remove(retired.iterator().next());
+        }
     }
 
     /** Returns how many members are present. */
@@ -111,14 +139,16 @@ final class MemberTable {
         }
         if (rumour.state().isPresent()) {
             hash += hashOf(rumour);
+            retired.remove(rumour.replica());
         } else {
             gone.put(rumour.replica(), now);
         }
         return true;
     }
 
-    void remove(ReplicaId member) {
+    private void remove(ReplicaId member) {
         uncount(beliefs.remove(find(member)));
+        retired.remove(member);
         suspicions.remove(member);
     }
 

@@ -290,7 +290,7 @@ public final class Membership {
         sessions.peers().forEach(peer -> send(peer, news(List.of(farewell))));
     }
 
-    /** Removes a member that is dead, has left or is {@linkplain #isMissed missed}, before its time. */
+    /** Retires a member that is dead, has left or is {@linkplain #isMissed missed}. It is listed again only if it refutes its death. */
     public void forget(ReplicaId member, long now) {
         beliefs.forget(member, now);
     }
@@ -376,12 +376,17 @@ public final class Membership {
     }
 
     /**
-     * Returns the known states of the other members.
+     * Returns the known states of the other members, except those that were {@linkplain #forget retired}.
      *
-     * @return a view, ordered by identity
+     * @return the states, ordered by identity
      */
     public List<Rumour> others() {
-        return table.beliefs();
+        return table.listed();
+    }
+
+    /** Returns whether a member is among the {@link #others}. */
+    public boolean isListed(ReplicaId member) {
+        return table.get(member) != null && !table.isRetired(member);
     }
 
     /**

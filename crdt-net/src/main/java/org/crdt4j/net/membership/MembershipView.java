@@ -252,6 +252,9 @@ final class MembershipView {
             // Others have contact with this member. Without a link to it, this node cannot find out more.
             table.watch(member, sessions.contains(member));
         }
+        if (table.isRetired(member)) {
+            return;
+        }
         if (passOn) {
             news.add(member);
         }
@@ -301,7 +304,7 @@ final class MembershipView {
         }
     }
 
-    /** Removes a member now. One that is not dead yet is declared so, without telling the peers. */
+    /** Stops listing a member now. One that is not dead yet is declared so, without telling the peers. */
     void forget(ReplicaId member, long time) {
         now = time;
         Rumour belief = table.get(member);
@@ -312,7 +315,7 @@ final class MembershipView {
             deaths++;
             believe(belief, belief.as(MemberState.DEAD), false);
         }
-        table.remove(member);
+        table.retire(member);
         forgotten(member);
     }
 

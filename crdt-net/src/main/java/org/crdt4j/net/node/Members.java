@@ -468,7 +468,7 @@ final class Members {
         /* A peer is linked before it reports its own state as a member. */
         for (Link link : roster.links()) {
             Identity peer = Objects.requireNonNull(link.peer);
-            if (membership.belief(peer.replica()) == null) {
+            if (!membership.isListed(peer.replica())) {
                 all.add(new MemberStatus(peer.replica(), peer.name(), null, MemberState.ALIVE, 0));
             }
         }

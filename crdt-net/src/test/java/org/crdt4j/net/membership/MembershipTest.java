@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.member.MemberState;
 import org.crdt4j.net.membership.MembershipCluster.Node;
@@ -52,6 +53,59 @@ final class MembershipTest {
                 .map(finding -> ((MembershipEvent.Refused) finding).reason())
                 .findFirst()
                 .orElse(null);
+    }
+
+    // --- retired members
+
+    private static List<ReplicaId> listed(Node node) {
+        return node.membership.others().stream().map(Rumour::replica).toList();
+    }
+
+    @Test
+    void lateRumours_doNotListARetiredMemberAgain() {
+        List<Node> nodes = settledMesh(3);
+        Node first = nodes.get(0);
+        Node slow = nodes.get(1);
+        Node killed = nodes.get(2);
+        killed.up = false;
+        cluster.unlink(first, killed);
+        first.membership.forget(killed.id, cluster.now);
+
+        tell(slow, first, about(killed, 0, MemberState.ALIVE, null));
+        assertEquals(List.of(slow.id), listed(first));
+        tell(slow, first, about(killed, 0, MemberState.SUSPECT, slow));
+        assertEquals(List.of(slow.id), listed(first));
+        tell(slow, first, about(killed, 1, MemberState.DEAD, null));
+        cluster.run(LONG);
+        assertEquals(List.of(slow.id), listed(first));
+    }
+
+    @Test
+    void retiredMemberThatWasOnlyCutOff_isListedAgain_evenWithoutALink() {
+        List<Node> nodes = settledMesh(3);
+        Node first = nodes.get(0);
+        Node cutOff = nodes.get(2);
+        cluster.unlink(first, cutOff);
+        first.membership.forget(cutOff.id, cluster.now);
+
+        assertTrue(cluster.runUntil(() -> listed(first).contains(cutOff.id), Duration.ofMinutes(5)));
+        assertTrue(cluster.runUntil(() -> cluster.everybodyBelieves(cutOff, MemberState.ALIVE), LONG));
+    }
+
+    @Test
+    void onlyTheLatestRetiredMembers_areRemembered() {
+        List<Node> nodes = settledMesh(2);
+        Node first = nodes.get(0);
+        List<ReplicaId> pods = LongStream.range(10, 510).mapToObj(ReplicaId::of).toList();
+        for (ReplicaId pod : pods) {
+            tell(nodes.get(1), first, new Rumour(pod, "pod", "", 0, MemberState.ALIVE, null));
+            first.membership.forget(pod, cluster.now);
+        }
+        assertEquals(
+                pods.subList(pods.size() - MemberTable.MAX_RETIRED, pods.size()),
+                pods.stream()
+                        .filter(pod -> first.membership.belief(pod) != null)
+                        .toList());
     }
 
     // --- probes

@@ -82,6 +82,13 @@ final class AutomaticRetirementTest {
                 || node.members().stream().anyMatch(status -> status.id().equals(member));
     }
 
+    /* a peer says that it has no storage before it reports its version */
+    private static boolean hasHeard(GossipNode node, GossipNode peer) {
+        return node.peers().stream()
+                .anyMatch(status ->
+                        status.id().equals(peer.replica().id()) && status.unseen().isPresent());
+    }
+
     private static void awaitRetired(GossipNode node, ReplicaId member) {
         await(node, () -> !knows(node, member));
     }
@@ -89,16 +96,14 @@ final class AutomaticRetirementTest {
     @Test
     @Tag("slow")
     void killedPod_leavesVersionsAndMembers_butNotOneWithAStorage() throws InterruptedException {
-        /* long enough for the rumours of a death to end, since a late one would list the member again */
-        UnaryOperator<GossipNode.Builder> later = node -> node.retireAfter(Duration.ofSeconds(3));
-        GossipNode first = start(replica("first"), later);
-        GossipNode second = start(replica("second"), later, first);
+        GossipNode first = start(replica("first"), this::soon);
+        GossipNode second = start(replica("second"), this::soon, first);
         GossipNode stored =
                 writer(Replica.builder("stored").storage(new InMemoryStorage()).open(), this::soon, first);
         stored.close();
         for (int kill = 0; kill < 2; kill++) {
             GossipNode pod = writer(replica("pod"), this::soon, first);
-            assertTrue(pod.awaitPeers(2, TIMEOUT));
+            await(second, () -> hasHeard(second, pod));
             await(second, () -> second.replica().version().get(pod.replica().id()) > 0);
             pod.close();
             awaitRetired(first, pod.replica().id());
@@ -110,9 +115,7 @@ final class AutomaticRetirementTest {
 
     @Test
     void manyPodsKilledInARow_areAllRetired() throws InterruptedException {
-        /* so soon after its death, a late rumour can bring a member back to the list, until it is forgotten */
-        NodeTimers timers = LiveNodes.PATIENT.withProbe(Duration.ofMillis(25), Duration.ofSeconds(1));
-        GossipNode survivor = start(replica("survivor"), node -> soon(node).timers(timers));
+        GossipNode survivor = start(replica("survivor"), this::soon);
         for (int kill = 0; kill < 60; kill++) {
             writer(replica("pod" + kill), this::soon, survivor).close();
         }
