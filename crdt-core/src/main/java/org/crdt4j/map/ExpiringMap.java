@@ -14,6 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
@@ -359,21 +360,26 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
     }
 
     /**
-     * Shortens each lease by the time since its write, for a map that was restored from a storage.
+     * Lets the leases count from the times of their writes, for entries that come from a storage or a file.
      *
      * @param nowMillis the time of the wall clock
      * @param skewMillis how far the clock of another replica may be behind
+     * @param known the writes whose leases stay as they are
      * @return this map
      */
     @InternalApi
-    public ExpiringMap<K, V> resume(long nowMillis, long skewMillis) {
+    public ExpiringMap<K, V> resume(long nowMillis, long skewMillis, DotCover known) {
+        long now = replicaContext().monotonicNanos();
         watches.replaceAll((key, watch) -> {
-            long since = Math.max(
-                    0, nowMillis - LastWriterWins.latest(store().get(key)).millis());
-            long passed = Math.min(since - (isOwn(watch) ? 0 : skewMillis), Leased.MAX_LEASE.toMillis());
-            return passed <= 0 || watch.expired
-                    ? watch
-                    : new Watch<>(key, watch.write, watch.deadline - passed * NANOS_PER_MILLI);
+            DotFun<Stamped<Leased<V>>> writes = store().get(key);
+            if (watch.expired || known.covers(watch.write.replica(), watch.write.counter())) {
+                return watch;
+            }
+            long since = Math.max(0, nowMillis - LastWriterWins.latest(writes).millis());
+            long passed = Math.max(0, since - (isOwn(watch) ? 0 : skewMillis));
+            long lease = LastWriterWins.value(writes).map(Leased::leaseMillis).orElse(0L);
+            long deadline = now + Math.max(0, lease - passed) * NANOS_PER_MILLI;
+            return deadline - watch.deadline < 0 ? new Watch<>(key, watch.write, deadline) : watch;
         });
         queue.clear();
         queue.addAll(watches.values());

@@ -492,10 +492,21 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public List<Refusal> importFrom(Path file) {
-        return ExchangeFile.read(file, messages -> {
+        VersionVector before = version();
+        List<Refusal> refusals = ExchangeFile.read(file, messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
             return replicaLock.changing(
                     () -> mending.importing(() -> protocol().reception.receiveAll(opened)), true);
+        });
+        imported(before);
+        return refusals;
+    }
+
+    void imported(VersionVector before) {
+        replicaLock.changing(() -> {
+            VersionVector known = state.received().complete(before);
+            expiry.imported(state.history().index().since(known), known);
+            return known;
         });
     }
 

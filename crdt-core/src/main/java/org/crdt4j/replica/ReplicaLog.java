@@ -111,6 +111,11 @@ public final class ReplicaLog {
         return state.codec().decode(MessageFormat.INSTANCE, message);
     }
 
+    /** Says that all beyond a version came from an export, so that its leases count from the times of their writes. */
+    public void imported(VersionVector before) {
+        replica.imported(before);
+    }
+
     /** Says which replicas this one continues without loss. The undo history of a handle ends when it meets a replica with another number. */
     public void setLineage(int number) {
         lock.changing(() -> {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.map.ObservedRemoveMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Leases run out without a call on the map, and what has expired stays away. */
 final class ExpiryTest {
@@ -65,6 +67,40 @@ final class ExpiryTest {
         Talk.among(eu, us);
         assertEquals(List.of(Set.of("ann")), gone);
         assertEquals(Set.of(), eu.names());
+    }
+
+    @Test
+    void oldExport_givesNoNewLease(@TempDir Path directory) {
+        online(eu).put("ann", "here", LEASE);
+        online(eu).put("bob", "here", Duration.ofMinutes(20));
+        rooms(eu).update("hall", room -> room.put("ann", "here", LEASE));
+        eu.exportTo(directory.resolve("eu"));
+        pass(Duration.ofMinutes(11));
+
+        us.importFrom(directory.resolve("eu"));
+        assertEquals(Map.of("bob", "here"), online(us).snapshot());
+        pass(Duration.ofSeconds(2), us);
+        assertEquals(Optional.of(0), rooms(us).read("hall", ExpiringMap::size));
+        us.importFrom(directory.resolve("eu"));
+        pass(Duration.ofMinutes(10).minusMillis(2_001), us); // the minute of maxSkew is added
+        assertEquals(Map.of("bob", "here"), online(us).snapshot());
+        pass(Duration.ofMillis(1), us);
+        assertEquals(Map.of(), online(us).snapshot());
+    }
+
+    @Test
+    void import_leavesTheLeasesOfOtherEntriesAlone(@TempDir Path directory) {
+        online(eu).put("ann", "here", LEASE);
+        rooms(eu).update("hall", room -> room.put("ann", "here", LEASE));
+        downMillis += Duration.ofHours(1).toMillis(); // as if the clock of the writer were behind
+        Talk.exchange(eu, us);
+        online(eu).put("bob", "here", LEASE);
+        eu.exportTo(directory.resolve("eu"));
+
+        us.importFrom(directory.resolve("eu"));
+        pass(LEASE.minusMillis(1), us);
+        assertEquals(Set.of("ann", "bob"), online(us).snapshot().keySet());
+        assertEquals(Optional.of(1), rooms(us).read("hall", ExpiringMap::size));
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 
 /** Exports and imports a space. Both go through a replica of their own, so that nothing unconfirmed leaves and nothing is half imported. */
 final class Transfer {
@@ -34,7 +35,9 @@ final class Transfer {
         }
         engine.await(Caller.use(engine, space, resident -> {
             checkNotAhead(resident, version, file);
+            VersionVector before = resident.replica.version();
             resident.merge(state);
+            ReplicaLog.of(resident.replica).imported(before);
             return resident.confirmation();
         }));
     }

@@ -365,6 +365,21 @@ final class SpacesTest {
     }
 
     @Test
+    void oldExport_givesNoNewLease(@TempDir Path directory) {
+        Path file = directory.resolve("old.crdt");
+        Instant yesterday = Instant.now().minus(Duration.ofDays(1));
+        try (Replica old = Replica.builder("old").time(() -> yesterday).open()) {
+            old.expiringMap("online").put("ann", "here", Duration.ofHours(1));
+            old.expiringMap("online").put("bob", "here", Duration.ofDays(2));
+            old.exportTo(file);
+        }
+        Space room = processes.start().space("room");
+        room.importFrom(file);
+
+        assertEquals(Set.of("bob"), room.expiringMap("online").snapshot().keySet());
+    }
+
+    @Test
     void damagedExport_changesNothing(@TempDir Path directory) throws IOException {
         Running one = processes.start();
         Path file = directory.resolve("ann.crdt");

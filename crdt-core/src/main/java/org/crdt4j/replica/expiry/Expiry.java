@@ -5,11 +5,14 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.journal.Journal;
 import org.crdt4j.replica.listen.Listeners;
@@ -58,6 +61,7 @@ public final class Expiry implements Upkeep {
     private final @Nullable Rescue rescue;
 
     private boolean isOpen;
+    private long skewMillis;
     private long pagesDueAt;
     private long lastOwnEvent;
     private boolean isDriven;
@@ -96,11 +100,20 @@ public final class Expiry implements Upkeep {
 
     /** Must be called after recovery, with the most by which the clocks of two replicas may differ. */
     public void opened(Duration maxSkew) {
-        long skewMillis = TimeUnit.MILLISECONDS.convert(maxSkew);
-        leases.resume(time.millis(), skewMillis);
-        nested.resume(time.millis(), skewMillis);
+        skewMillis = TimeUnit.MILLISECONDS.convert(maxSkew);
+        leases.resume(time.millis(), skewMillis, DotCover.NONE);
+        nested.resume(time.millis(), skewMillis, DotCover.NONE);
         changes = 0;
         isOpen = true;
+    }
+
+    /** Must be called after an import, with the objects that it has changed and the version before. A file may be as old as a storage. */
+    public void imported(Collection<ObjectEntry<?, ?, ?>> entries, VersionVector before) {
+        entries.forEach(this::followLeases);
+        leases.resume(time.millis(), skewMillis, before);
+        nested.resume(time.millis(), skewMillis, before);
+        leases.run(now(), Long.MAX_VALUE);
+        beforeAnswer();
     }
 
     /* a journal already has the revivals that followed its deletions */
@@ -119,13 +132,17 @@ public final class Expiry implements Upkeep {
         return null;
     }
 
-    private void changed(ObjectEntry<?, ?, ?> entry) {
+    private void followLeases(ObjectEntry<?, ?, ?> entry) {
         if (entry.crdt() instanceof ExpiringMap<?, ?>) {
             leases.changed(entry.name());
         } else if (NestedLeases.areIn(entry)) {
             nested.changed(entry.name(), now());
             changes++;
         }
+    }
+
+    private void changed(ObjectEntry<?, ?, ?> entry) {
+        followLeases(entry);
         Lifetime lifetime = lifetimeOf(entry);
         if (lifetime != null) {
             lifetime.changed(entry, now(), isOwnChange(entry));

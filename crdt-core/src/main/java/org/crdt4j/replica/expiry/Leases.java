@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.store.ObjectEntry;
@@ -31,10 +32,10 @@ final class Leases {
         changed.add(name);
     }
 
-    /** Shortens the leases that were restored from a storage by the time that has passed since their writes. */
-    void resume(long nowMillis, long skewMillis) {
+    /** Shortens the leases in the changed maps by the time that has passed since their writes, unless these were known. */
+    void resume(long nowMillis, long skewMillis, DotCover known) {
         for (String name : changed) {
-            find(name).ifPresent(entry -> entry.hold(map -> map.resume(nowMillis, skewMillis)));
+            find(name).ifPresent(entry -> entry.hold(map -> map.resume(nowMillis, skewMillis, known)));
         }
     }
 

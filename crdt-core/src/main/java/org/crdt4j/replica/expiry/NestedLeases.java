@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongBiFunction;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings({"unchecked", "rawtypes"}) // the depth of the stores is only known at run time
 final class NestedLeases {
+
+    /* in place of the time that has passed, for a lease that keeps its deadline */
+    private static final long UNCHANGED = -1;
 
     /* an entry: its object, and its key at each level */
     private record Place(String object, List<Object> keys) {
@@ -74,9 +78,14 @@ final class NestedLeases {
         changed.put(name, now);
     }
 
-    /** Starts the leases that were restored from a storage, less the time that has passed since their writes. */
-    void resume(long nowMillis, long skewMillis) {
-        follow((write, time) -> Math.max(0, Math.max(0, nowMillis - time.millis()) - (isOwn(write) ? 0 : skewMillis)));
+    /** Shortens the leases in the changed objects by the time that has passed since their writes, unless these were seen before. */
+    void resume(long nowMillis, long skewMillis, DotCover seen) {
+        Map<String, Long> resumed = changed;
+        follow((write, time) -> 0);
+        ToLongBiFunction<Dot, HybridTimestamp> passed = (write, time) -> seen.covers(write.replica(), write.counter())
+                ? UNCHANGED
+                : Math.max(0, Math.max(0, nowMillis - time.millis()) - (isOwn(write) ? 0 : skewMillis));
+        resumed.forEach((name, at) -> compare(new Place(name, List.of()), null, known.get(name), at, passed));
     }
 
     /** Removes up to a number of entries; returns whether more may be due. */
@@ -119,7 +128,9 @@ final class NestedLeases {
             } else if (!(before instanceof DotFun earlier && newest(earlier).equals(newest(writes)))) {
                 long passed = millisPassed.applyAsLong(newest(writes), LastWriterWins.latest(writes));
                 long left = Math.max(0, leased.get().leaseMillis() - passed);
-                deadlines.set(place, at + TimeUnit.MILLISECONDS.toNanos(left), isOwn(newest(writes)));
+                if (passed != UNCHANGED) {
+                    deadlines.set(place, at + TimeUnit.MILLISECONDS.toNanos(left), isOwn(newest(writes)));
+                }
             }
         } else {
             mapIn(before)

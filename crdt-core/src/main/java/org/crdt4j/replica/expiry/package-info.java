@@ -15,7 +15,7 @@
  *       and a moment in which only the change shows. {@code Contact} makes that rare.
  *   <li>The author of the last write removes it on time. Every other replica waits for a grace of its own, so that few make the same event.
  *   <li>A running replica measures time by its monotonic clock. The wall clock only tells the age of data that it finds: by the time of a
- *       stored write for leases, and by {@code Ages} for objects, most of which have no times.
+ *       stored or imported write for leases, and by {@code Ages} for objects, most of which have no times.
  *   <li>A round visits what has changed and what is due, and no other objects.
  * </ul>
  */
