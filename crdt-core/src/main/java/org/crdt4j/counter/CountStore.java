@@ -472,10 +472,11 @@ public final class CountStore implements DotStore<CountStore> {
         CausalContext seen = surroundings.context().snapshot();
         boolean isAllStable = covers(stability.seenByActive(), seen);
         boolean isSeenByAll = isAllStable && covers(stability.seenByAll(), seen);
-        return entry -> isSeenByAll
+        Predicate<Entry> isStable = entry -> isSeenByAll
                 || (stability.isFinal() && entry.origin.equals(surroundings.replica()))
                 || (!stability.isLeftOut(entry.origin)
                         && (isAllStable || stability.isSettled(entry.origin, entry.event)));
+        return entry -> isStable.test(entry) && !stability.reserve().keepsCount(entry.origin, entry.birth);
     }
 
     private static boolean covers(VersionVector stable, CausalContext events) {

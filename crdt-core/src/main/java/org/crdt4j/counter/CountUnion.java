@@ -13,6 +13,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.CountStore.Entry;
+import org.jspecify.annotations.Nullable;
 
 /** Merges the stores of two counters that have diverged, see {@link CountStore#united}. */
 final class CountUnion {
@@ -30,12 +31,7 @@ final class CountUnion {
             Entry there = theirs.get(origin);
             boolean isZero = (here == null || here.isZero()) && (there == null || there.isZero());
             if (!isZero && !Objects.equals(here, there)) {
-                if (here != null) {
-                    differing.add(here);
-                }
-                if (there != null) {
-                    differing.add(there);
-                }
+                differing.addAll(countsOf(here, there));
                 mine.remove(origin);
             }
         }
@@ -57,6 +53,16 @@ final class CountUnion {
                                 own.origin(), own.birth(), dot.counter(), total, own.resetEvent(), own.resetTotal()));
         events.replace(united); // the context of the delta also needs the dot with which the own entry began
         return united;
+    }
+
+    /* Entries with the same upper mark are one count, of which one side has dropped a reset. */
+    private static List<Entry> countsOf(@Nullable Entry here, @Nullable Entry there) {
+        if (here == null || there == null) {
+            return List.of(Objects.requireNonNull(here == null ? there : here));
+        }
+        boolean isSame =
+                here.birth() == there.birth() && here.event() == there.event() && here.total() == there.total();
+        return isSame ? List.of(here.join(there)) : List.of(here, there);
     }
 
     private static NavigableMap<ReplicaId, Entry> byOrigin(CountStore store) {

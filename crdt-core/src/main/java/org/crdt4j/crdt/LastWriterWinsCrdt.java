@@ -313,12 +313,16 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         if (!stability.mayForgetRemovalAt(time)) {
             return false;
         }
+        boolean isPromised = time.compareTo(stability.watermark()) < 0;
+        if (!isPromised && stability.reserve().keepsRemoval(time, writes.dot(LastWriterWins.newest(writes)))) {
+            return false;
+        }
         advanceClock(time.packed());
         /* A clock does not pass a time that is too far ahead. Such a removal stays until the time has come. */
         if (time.compareTo(replicaContext().nextTimestamp(HybridTimestamp.ZERO)) >= 0) {
             return false;
         }
-        if (time.compareTo(stability.watermark()) < 0) {
+        if (isPromised) {
             forgottenUntil = forgottenUntil.max(time);
         }
         return true;

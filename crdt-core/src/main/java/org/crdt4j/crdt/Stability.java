@@ -161,6 +161,11 @@ public final class Stability {
         return sweep.isSettled(origin, event);
     }
 
+    /** Returns what selects the traces that stay although they could be dropped. */
+    public Sweep.Reserve reserve() {
+        return isRenumbered ? Sweep.Reserve.NONE : sweep.reserve();
+    }
+
     /** Visits the next portion of a table's rows, downwards. The action may remove its row, and compact a table inside it. */
     public void forEachRow(int rows, IntConsumer action) {
         sweep.forEachRow(rows, action);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 
 /** The progress of one compaction of one object, which may change between the portions. Not thread-safe. */
@@ -16,7 +17,25 @@ public final class Sweep {
 
     /* A table moves its last row into the place of a removed one, so a walk downwards misses no row that was there at its start. */
 
+    /** Selects a bounded number of traces that stay although no known replica needs them. */
+    public interface Reserve {
+
+        /** Keeps nothing. */
+        Reserve NONE = new Reserve() {};
+
+        /** Returns whether a removal stays, for a late write that nothing has announced. */
+        default boolean keepsRemoval(HybridTimestamp time, Dot dot) {
+            return false;
+        }
+
+        /** Returns whether a count that was reset stays, since its replica may return and continue it. */
+        default boolean keepsCount(ReplicaId origin, long birth) {
+            return false;
+        }
+    }
+
     private final int portion;
+    private final Reserve reserve;
     private final Set<Dot> settled;
     private final Set<Dot> unsettled = new HashSet<>();
     private final boolean records;
@@ -33,8 +52,10 @@ public final class Sweep {
      * @param portion the rows to visit at a time
      * @param settled the {@link #unsettled} dots of an earlier compaction, if all that the object had then is stable now
      * @param records whether to record the unsettled dots
+     * @param reserve selects the traces of this object that stay
      */
-    public Sweep(int portion, Set<Dot> settled, boolean records) {
+    public Sweep(int portion, Set<Dot> settled, boolean records, Reserve reserve) {
+        this.reserve = reserve;
         this.portion = portion;
         this.settled = settled;
         this.records = records;
@@ -42,7 +63,7 @@ public final class Sweep {
     }
 
     static Sweep whole() {
-        Sweep whole = new Sweep(0, Set.of(), false);
+        Sweep whole = new Sweep(0, Set.of(), false, Reserve.NONE);
         whole.endOfPortion = Long.MAX_VALUE;
         return whole;
     }
@@ -63,6 +84,10 @@ public final class Sweep {
     /** Returns the dots for which {@link Stability#isSettled} was false. */
     public Set<Dot> unsettled() {
         return unsettled;
+    }
+
+    Reserve reserve() {
+        return reserve;
     }
 
     boolean isSettled(ReplicaId origin, long event) {

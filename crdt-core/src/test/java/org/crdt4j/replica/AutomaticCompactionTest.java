@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import static org.crdt4j.replica.CompactingCluster.bytes;
+import static org.crdt4j.replica.CompactingCluster.dots;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,6 +26,7 @@ final class AutomaticCompactionTest {
 
     private static final int KEYS = 100;
     private static final long SMALL = 100;
+    private static final int LATEST_REMOVALS = 16;
 
     private final CompactingCluster cluster = new CompactingCluster();
     private final Replica eu = cluster.open("eu");
@@ -55,6 +57,14 @@ final class AutomaticCompactionTest {
         }
     }
 
+    private static void assertOnlyLatestRemovals(String map, Replica... replicas) {
+        for (Replica replica : replicas) {
+            replica.checkInvariants();
+            assertEquals(LATEST_REMOVALS, dots(replica, map), replica.name());
+            assertEquals(0, replica.stats().divergences());
+        }
+    }
+
     @Test
     void removedKeys_areDroppedEverywhere_withoutAnEvent() {
         churn(eu, "map");
@@ -67,7 +77,8 @@ final class AutomaticCompactionTest {
         VersionVector made = eu.version().join(us.version());
         cluster.settle(eu, us, ship);
 
-        List.of("map", "counts", "nested").forEach(object -> assertCompacted(object, eu, us, ship));
+        assertOnlyLatestRemovals("map", eu, us, ship);
+        List.of("counts", "nested").forEach(object -> assertCompacted(object, eu, us, ship));
         assertEquals(made, ship.version());
     }
 
@@ -99,7 +110,7 @@ final class AutomaticCompactionTest {
         count(eu, "counts");
         eu.compact();
 
-        assertCompacted("map", eu);
+        assertOnlyLatestRemovals("map", eu);
         assertCompacted("counts", eu);
     }
 
@@ -109,8 +120,8 @@ final class AutomaticCompactionTest {
         churn(off, "map");
         cluster.settle(eu, off);
 
-        assertCompacted("map", eu);
-        assertTrue(bytes(off, "map") > KEYS);
+        assertOnlyLatestRemovals("map", eu);
+        assertTrue(dots(off, "map") >= KEYS);
     }
 
     @Test
@@ -120,7 +131,7 @@ final class AutomaticCompactionTest {
             cluster.advance(Duration.ofMinutes(5));
             Talk.deliver(eu, us, eu.digest());
         }
-        assertCompacted("map", eu, us);
+        assertOnlyLatestRemovals("map", eu, us);
     }
 
     @Test
@@ -141,7 +152,7 @@ final class AutomaticCompactionTest {
         assertEquals(Set.of(ship.id()), us.compaction().waitsFor().keySet());
         cluster.days(24, eu, us);
         assertCompacted("counts", eu, us);
-        assertTrue(bytes(us, "map") > KEYS);
+        assertTrue(dots(us, "map") >= KEYS);
 
         cluster.settle(eu, us, ship);
         for (Replica replica : List.of(eu, us, ship)) {
@@ -149,7 +160,7 @@ final class AutomaticCompactionTest {
             assertEquals(1, replica.counterMap("counts").get("ship"));
             assertEquals(Map.of(), replica.compaction().waitsFor());
         }
-        assertCompacted("map", eu, us, ship);
+        assertOnlyLatestRemovals("map", eu, us, ship);
     }
 
     @Test
@@ -157,10 +168,10 @@ final class AutomaticCompactionTest {
         cluster.settle(eu, us, ship);
         churn(eu, "map");
         cluster.days(6, eu, us);
-        assertTrue(bytes(eu, "map") > KEYS);
+        assertTrue(dots(eu, "map") >= KEYS);
 
         cluster.days(2, eu, us);
-        assertCompacted("map", eu, us);
+        assertOnlyLatestRemovals("map", eu, us);
     }
 
     @Test
@@ -170,7 +181,7 @@ final class AutomaticCompactionTest {
         cluster.advance(Duration.ofDays(30));
         eu.compact();
 
-        assertTrue(bytes(eu, "map") > KEYS);
+        assertTrue(dots(eu, "map") >= KEYS);
     }
 
     @Test
@@ -204,11 +215,12 @@ final class AutomaticCompactionTest {
         cluster.settle(eu, us, ship);
         eu.retire(ship.id());
         eu.counterMap("map").remove("ship");
+        count(eu, "map");
         churn(eu, "other");
         cluster.days(8, eu, us);
 
-        assertEquals(Optional.empty(), us.explain("map"));
-        assertCompacted("other", eu, us);
+        assertEquals(1, dots(us, "map"), "only its own count stays");
+        assertOnlyLatestRemovals("other", eu, us);
     }
 
     @Test
@@ -223,7 +235,7 @@ final class AutomaticCompactionTest {
             eu.succession().retireAbsent(pod.id());
             cluster.days(1, eu, us);
         }
-        assertCompacted("map", eu, us);
+        assertOnlyLatestRemovals("map", eu, us);
     }
 
     @Test
@@ -235,7 +247,7 @@ final class AutomaticCompactionTest {
         churn(eu, "map");
         cluster.settle(eu, us);
 
-        assertCompacted("map", eu, us);
+        assertOnlyLatestRemovals("map", eu, us);
     }
 
     @Test
@@ -247,9 +259,10 @@ final class AutomaticCompactionTest {
         cluster.settle(eu, stored);
         InMemoryStorage backup = SimulatedSite.copy(disk);
         eu.map("map").remove("old");
+        eu.compaction().watermark("map", cluster.now().plusMillis(1));
         eu.counterMap("counts").remove("k");
         cluster.days(2, eu, stored);
-        assertEquals(0, eu.stats().objects());
+        assertEquals(0, bytes(eu, "map") + bytes(eu, "counts"));
         stored.close();
 
         Replica restored = cluster.open(cluster.builder("stored").storage(new EarlierStorage(backup)));
@@ -310,7 +323,7 @@ final class AutomaticCompactionTest {
         churn(eu, "map");
         cluster.days(8, eu, restored);
         assertEquals(Map.of(), eu.compaction().waitsFor());
-        assertCompacted("map", eu, restored);
+        assertOnlyLatestRemovals("map", eu, restored);
 
         cluster.settle(eu, stored);
         stored.boundedCounter("stock").decrement(2);
@@ -337,7 +350,7 @@ final class AutomaticCompactionTest {
             eu.receive(Talk.encode(new Message.Pull(VersionVector.empty(), false)));
             cluster.days(1, eu, us);
         }
-        assertTrue(bytes(us, "map") > KEYS);
+        assertTrue(dots(us, "map") >= KEYS);
         assertEquals(Set.of(ReplicaId.of(0)), us.compaction().waitsFor().keySet());
     }
 
@@ -384,6 +397,63 @@ final class AutomaticCompactionTest {
         us.map("places/bus").put("recent", "late", start.plusSeconds(40));
         assertFalse(us.map("places/bus").containsKey("recent"));
         assertThrows(IllegalArgumentException.class, () -> us.map("places/bus").put(1, "too late", start));
+    }
+
+    @Test
+    void firstLateWrite_losesAgainstOneOfTheLatestRemovals_evenBesideABusyMap() {
+        Instant start = cluster.now();
+        cluster.advance(Duration.ofSeconds(10));
+        eu.map("quiet").remove("bus");
+        eu.mapOf("nested", LastWriterWinsMap.<String, String>type()).update("a", map -> map.remove("bus"));
+        churn(eu, "busy");
+        cluster.days(30, eu, us, ship);
+        Replica fresh = cluster.open("fresh");
+        cluster.settle(eu, us, ship, fresh);
+
+        fresh.map("quiet").put("bus", "late", start);
+        fresh.map("quiet").put("tram", "late", start);
+        fresh.map("busy").put(KEYS - 1, "late", start);
+        fresh.mapOf("nested", LastWriterWinsMap.<String, String>type())
+                .update("a", map -> map.put("bus", "late", start));
+        cluster.settle(eu, us, ship, fresh);
+        for (Replica replica : List.of(eu, us, ship, fresh)) {
+            assertEquals(Map.of("tram", "late"), replica.map("quiet").snapshot());
+            assertEquals(Map.of(), replica.map("busy").snapshot());
+            assertEquals(
+                    Optional.of(0),
+                    replica.mapOf("nested", LastWriterWinsMap.type()).read("a", LastWriterWinsMap::size));
+            assertEquals(0, replica.stats().divergences());
+        }
+    }
+
+    @Test
+    void latestRemovals_stayInTheLatestObjectsOnly() {
+        for (int map = 0; map < 300; map++) {
+            cluster.advance(Duration.ofMillis(1));
+            eu.map("map" + map).remove("key");
+            if (map == 200) {
+                cluster.settle(eu, us);
+            }
+        }
+        cluster.days(2, eu, us);
+
+        for (Replica replica : List.of(eu, us)) {
+            assertEquals(256, replica.stats().objects());
+            assertEquals(0, bytes(replica, "map43"));
+            assertEquals(1, dots(replica, "map44"));
+        }
+    }
+
+    @Test
+    void firstLateWrite_ofAKeyWhoseRemovalOnlySomeHaveDropped_endsTheSameEverywhere() {
+        Instant start = cluster.now();
+        Replica off = cluster.open(cluster.builder("off").autoCompaction(false));
+        churn(eu, "map");
+        cluster.settle(eu, off);
+        off.receive(Talk.push(eu, replica -> replica.map("map").put(0, "late", start)));
+        cluster.settle(eu, off);
+
+        assertEquals(eu.map("map").snapshot(), off.map("map").snapshot());
     }
 
     @Test
@@ -439,7 +509,7 @@ final class AutomaticCompactionTest {
         eu.digest();
         assertTrue(bytes(eu, "outer") < whole / 2 && bytes(eu, "outer") > whole / 10);
         eu.digest();
-        assertCompacted("outer", eu);
+        assertEquals(1 + LATEST_REMOVALS, dots(eu, "outer"));
     }
 
     @Test

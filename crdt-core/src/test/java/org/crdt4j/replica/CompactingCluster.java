@@ -70,6 +70,14 @@ final class CompactingCluster {
         }
     }
 
+    /** Returns the number of live dots of an object; a removed key of a map has one until it is compacted. */
+    static long dots(Replica replica, String object) {
+        return replica.explain(object).stream()
+                .flatMap(explanation -> explanation.origins().stream())
+                .mapToLong(Explanation.Origin::dots)
+                .sum();
+    }
+
     /** Returns the encoded size of an object, 0 if it was dropped. */
     static long bytes(Replica replica, String object) {
         return replica.explain(object).map(Explanation::bytes).orElse(0L);

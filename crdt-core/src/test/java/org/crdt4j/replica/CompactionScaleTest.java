@@ -43,7 +43,9 @@ final class CompactionScaleTest {
             round(step, offsets); // they get to know each other
         }
         Replica first = replicas.get(0);
-        first.map("map").remove("key");
+        for (int key = 0; key < 20; key++) {
+            first.map("map").remove(key); // more than the latest ones, which stay
+        }
         long withTombstone = CompactingCluster.bytes(first, "map");
 
         bytes = 0;

@@ -76,7 +76,7 @@ public final class Compactor {
         census = new Census(state, patience, handedOver, startedAt);
         schedule = new ReportSchedule(patience, startedAt);
         watermarks = new Watermarks(state, updates);
-        passes = new Passes(state, watermarks);
+        passes = new Passes(state, watermarks, census.members());
     }
 
     /* 0 stands for "never" */
@@ -203,7 +203,7 @@ public final class Compactor {
         }
         watermarks.publish();
         watermarks.forgetDropped();
-        return passes.start(census.horizon());
+        return passes.start(census.horizon(), now());
     }
 
     /** Does a portion of the pass in progress; returns whether there is more. */

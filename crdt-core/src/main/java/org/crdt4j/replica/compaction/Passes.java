@@ -4,12 +4,16 @@ package org.crdt4j.replica.compaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Sweep;
+import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
@@ -35,6 +39,12 @@ final class Passes {
     private final Watermarks watermarks;
     private final Map<ObjectEntry<?, ?, ?>, Unsettled> unsettled = new HashMap<>();
 
+    private final LatestRemovals removals = new LatestRemovals(this::visitAgain);
+    private final ResetCounts counts;
+
+    /* the objects in the queue that have something to drop although they have not changed */
+    private final Set<ObjectEntry<?, ?, ?>> released = new HashSet<>();
+
     /* the objects whose events this covers need no visit */
     private VersionVector done = VersionVector.empty();
     private VersionVector doneOnce = VersionVector.empty();
@@ -52,7 +62,8 @@ final class Passes {
     private AtomicEvents.@Nullable Thinning groups;
     private long work;
 
-    Passes(ReplicaState state, Watermarks watermarks) {
+    Passes(ReplicaState state, Watermarks watermarks, Members members) {
+        this.counts = new ResetCounts(state.received(), members, this::visitAgain);
         this.state = state;
         this.objects = state.objects();
         this.watermarks = watermarks;
@@ -68,7 +79,12 @@ final class Passes {
     }
 
     /** Starts a pass, unless it could drop nothing that the earlier ones have left; returns whether it did. */
-    boolean start(Horizon next) {
+    boolean start(Horizon next, long now) {
+        if (counts.review(now)) {
+            done = VersionVector.empty();
+            doneOnce = VersionVector.empty();
+            horizon = null;
+        }
         if (!watermarks.current().equals(marks)) {
             marks = watermarks.current();
             done = VersionVector.empty();
@@ -116,8 +132,10 @@ final class Passes {
         Sweep progress = sweep;
         sweep = null;
         queue.removeFirst(); // stays removed if the type fails
-        if (!objects.contains(entry)
-                || (progress == null && done.covers(entry.clock().vector()))) {
+        boolean isDue = progress != null
+                || released.remove(entry)
+                || !done.covers(entry.clock().vector());
+        if (!isDue || !objects.contains(entry)) {
             return;
         }
         if (progress == null) {
@@ -135,13 +153,33 @@ final class Passes {
         }
     }
 
+    private void visitAgain(ObjectEntry<?, ?, ?> entry) {
+        if (released.add(entry)) {
+            queue.addLast(entry);
+        }
+    }
+
+    private Sweep.Reserve reserveOf(ObjectEntry<?, ?, ?> entry) {
+        return new Sweep.Reserve() {
+            @Override
+            public boolean keepsRemoval(HybridTimestamp time, Dot dot) {
+                return !(entry.crdt() instanceof ExpiringMap<?, ?>) && removals.keeps(entry, time, dot);
+            }
+
+            @Override
+            public boolean keepsCount(ReplicaId origin, long birth) {
+                return counts.keeps(entry, origin, birth);
+            }
+        };
+    }
+
     private Sweep begin(ObjectEntry<?, ?, ?> entry, Stability present) {
         Unsettled earlier = unsettled.get(entry);
         if (earlier != null && !present.seenByActive().covers(earlier.clock)) {
-            return new Sweep(PORTION, Set.of(), false);
+            return new Sweep(PORTION, Set.of(), false, reserveOf(entry));
         }
         unsettled.remove(entry);
-        return new Sweep(PORTION, earlier == null ? Set.of() : earlier.dots, true);
+        return new Sweep(PORTION, earlier == null ? Set.of() : earlier.dots, true, reserveOf(entry));
     }
 
     /* returns false when there is nothing more to do */
@@ -166,5 +204,6 @@ final class Passes {
         done = done.join(doneOnce.meet(present.seenByAll()));
         doneOnce = present.seenByAll();
         unsettled.keySet().removeIf(entry -> !objects.contains(entry));
+        removals.retain(objects::contains);
     }
 }

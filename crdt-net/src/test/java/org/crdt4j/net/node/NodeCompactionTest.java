@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.net.metrics.MicrometerMetrics;
+import org.crdt4j.replica.Explanation;
 import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 final class NodeCompactionTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final int LATEST_REMOVALS = 16;
 
     private final AtomicLong millis = new AtomicLong(1_700_000_000_000L);
     private final List<GossipNode> nodes = new ArrayList<>();
@@ -64,14 +66,19 @@ final class NodeCompactionTest {
     }
 
     private static boolean isCompacted(GossipNode node) {
-        return node.replica().explain("map").map(map -> map.bytes() < 100).orElse(true);
+        Explanation map = node.replica().explain("map").orElseThrow();
+        return map.origins().stream().mapToLong(Explanation.Origin::dots).sum() == LATEST_REMOVALS;
     }
 
     @Test
-    void nodeWithoutPeers_dropsRemovedKeys_andThenTheEmptyMap() throws InterruptedException {
+    void nodeWithoutPeers_dropsRemovedKeys_andEmptyObjects() throws InterruptedException {
         GossipNode alone = start("alone");
         churn(alone);
-        await(Duration.ofMinutes(5), () -> alone.replica().stats().objects() == 0);
+        alone.replica().counterMap("counts").increment("key");
+        alone.replica().counterMap("counts").remove("key");
+        await(
+                Duration.ofMinutes(5),
+                () -> isCompacted(alone) && alone.replica().stats().objects() == 1);
         assertEquals(1, alone.replica().stats().collected());
     }
 
