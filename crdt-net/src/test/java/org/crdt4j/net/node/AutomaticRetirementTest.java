@@ -85,8 +85,8 @@ final class AutomaticRetirementTest {
     /* a peer says that it has no storage before it reports its version */
     private static boolean hasHeard(GossipNode node, GossipNode peer) {
         return node.peers().stream()
-                .anyMatch(status ->
-                        status.id().equals(peer.replica().id()) && status.unseen().isPresent());
+                .anyMatch(status -> status.id().equals(peer.replica().id())
+                        && status.unseen().isPresent());
     }
 
     private static void awaitRetired(GossipNode node, ReplicaId member) {
