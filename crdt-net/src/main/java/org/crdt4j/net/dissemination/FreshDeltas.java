@@ -24,6 +24,9 @@ public final class FreshDeltas {
     private static final int MAX_VERSIONS = 32;
     private static final long APART_NANOS = 100_000_000;
 
+    /** A version has an entry for each retired replica. Of long ones fewer are kept, further apart, but at least two. */
+    private static final int MAX_ENTRIES = 1 << 15;
+
     /** Local deltas are kept for newly linked peers: for how long, how many, and up to which size. */
     private static final long FRESH_NANOS = 2_000_000_000;
 
@@ -122,17 +125,26 @@ public final class FreshDeltas {
      * @return false if something was lost, too much is missing, or the link to the peer is fast
      */
     public boolean isUnderWay(ReplicaId peer, Reaction.Seen seen, long now) {
-        if (versions.isEmpty() || now - versions.getLast().time() >= APART_NANOS) {
-            if (versions.size() >= MAX_VERSIONS) {
-                versions.remove();
-            }
-            versions.add(new Known(now, seen.here()));
-        }
+        remember(seen.here(), now);
         long distance = distances.to(peer);
         long sentBefore = now - delay() - distance;
         return 3 * distance >= SLOW_NANOS
                 && seen.unseen() <= since(sentBefore)
                 && seen.sender().covers(knownAt(sentBefore));
+    }
+
+    private void remember(VersionVector version, long now) {
+        int most = Math.max(2, Math.min(MAX_VERSIONS, MAX_ENTRIES / Math.max(1, version.size())));
+        if (versions.isEmpty() || now - versions.getLast().time() >= APART_NANOS * MAX_VERSIONS / most) {
+            while (versions.size() >= most) {
+                versions.remove();
+            }
+            versions.add(new Known(now, version));
+        }
+    }
+
+    int versionsKept() {
+        return versions.size();
     }
 
     /* A lower bound of the version; empty if no version of that time is kept. */
