@@ -3,7 +3,6 @@ package org.crdt4j.spring;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.net.node.GossipNode;
@@ -40,14 +39,17 @@ class ReplicaConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            Binder binder = Binder.get(context.getEnvironment());
-            Bindable<Map<String, Object>> any = Bindable.mapOf(String.class, Object.class);
-            return !context.getEnvironment()
-                            .getProperty("crdt4j.spaces.enabled", "")
-                            .equalsIgnoreCase("true")
-                    || binder.bind("crdt4j.node", any).isBound()
-                    || binder.bind("crdt4j.storage", any).isBound();
+            Environment environment = context.getEnvironment();
+            return !environment.getProperty("crdt4j.spaces.enabled", "").equalsIgnoreCase("true")
+                    || hasSettings(environment, "crdt4j.node")
+                    || hasSettings(environment, "crdt4j.storage");
         }
+    }
+
+    static boolean hasSettings(Environment environment, String prefix) {
+        return Binder.get(environment)
+                .bind(prefix, Bindable.mapOf(String.class, Object.class))
+                .isBound();
     }
 
     @Bean(destroyMethod = "close")

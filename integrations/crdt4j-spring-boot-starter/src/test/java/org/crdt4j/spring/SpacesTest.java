@@ -167,11 +167,17 @@ final class SpacesTest {
 
     @Test
     void cache_usesTheDatabaseIfTheNodeIsTurnedOff() {
+        assertCacheUsesTheDatabase("crdt4j.node.enabled=false");
+    }
+
+    @Test
+    void cache_usesTheDatabaseIfTheNodeIsNotSetUp(@TempDir Path storage) {
+        assertCacheUsesTheDatabase("crdt4j.storage.directory=" + storage);
+    }
+
+    private static void assertCacheUsesTheDatabase(String setting) {
         try (ConfigurableApplicationContext alone = Application.start(
-                EndpointsTest.Database.class,
-                "crdt4j.spaces.enabled=true",
-                "crdt4j.cache.enabled=true",
-                "crdt4j.node.enabled=false")) {
+                EndpointsTest.Database.class, "crdt4j.spaces.enabled=true", "crdt4j.cache.enabled=true", setting)) {
             alone.getBean(CacheManager.class).getCache("prices").evict("milk");
             assertEquals(
                     List.of("crdt4j/cache/prices"),
