@@ -10,12 +10,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.TextChange;
 import org.crdt4j.op.OpText;
+import org.crdt4j.replica.message.Message;
 import org.crdt4j.sequence.SequenceOperation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleted operation-based objects behave the same after the retention, when they have no entries any more. */
@@ -151,6 +156,52 @@ class PackedObjectsTest {
         List.of(1, 2, 99).forEach(number -> assertEquals(2, draft(us, number).generation()));
         assertEquals(eu.version(), us.version());
         assertEquals(eu.names(), us.names());
+    }
+
+    private static List<String> draftsIn(List<byte[]> messages) {
+        return messages.stream()
+                .map(Talk::decode)
+                .flatMap(message -> message instanceof Message.RangeRows range
+                        ? range.rows().stream()
+                        : message instanceof Message.Rows rows ? rows.rows().stream() : Stream.empty())
+                .map(Message.Row::name)
+                .filter(name -> name.startsWith("draft/"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void answer_hasEachOnce_andUnpacksNone_besideATransactionOnOthers(boolean byScan) {
+        eu.update(tx -> List.of("a", "b").forEach(name -> tx.set(name).add("x")));
+        if (byScan) {
+            eu.set("dropped").add("x");
+            eu.set("dropped").delete();
+        }
+        deleteMost();
+        long before = ReplicaLog.of(eu).heap();
+
+        assertEquals(NAMES, draftsIn(eu.deltasSince(VersionVector.empty())).size());
+        assertTrue(ReplicaLog.of(eu).heap() - before < 50 * NAMES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, false", "40, true", "520, false", "520, true"})
+    void answer_hasEachOnce_ifTheyWereDeletedTogether(int names, boolean byScan) {
+        eu.update(tx -> IntStream.range(0, names).forEach(number -> write(tx, number, "old")));
+        eu.update(tx -> IntStream.range(0, names).forEach(number -> draft(tx, number).delete()));
+        if (byScan) {
+            eu.set("dropped").add("x");
+            eu.set("dropped").delete();
+        }
+        eu.digest();
+
+        List<byte[]> answer = eu.deltasSince(VersionVector.empty());
+        us.receiveAll(answer);
+
+        int rows = draftsIn(answer).size();
+        assertTrue(rows <= (byScan ? 2 * names : names), rows + " rows"); // a scan also lists what it has sent ahead
+        assertEquals(eu.version(), us.version());
+        IntStream.range(0, names).forEach(number -> assertEquals(1, draft(us, number).generation()));
     }
 
     @Test

@@ -138,6 +138,14 @@ public final class ObjectStore {
         return byName.get(name) != null;
     }
 
+    /** Returns the object that was unpacked since a copy of it was made, if it is unchanged; otherwise the argument. Unpacks nothing. */
+    public ObjectEntry<?, ?, ?> inPlaceOf(ObjectEntry<?, ?, ?> copy) {
+        ObjectEntry<?, ?, ?> entry = copy.isIndexed || !copy.isDeletedGeneration()
+                ? null
+                : ofType(byName.get(copy.name()), copy.type().name());
+        return entry != null && entry.clock().snapshot().equals(copy.clock().snapshot()) ? entry : copy;
+    }
+
     /** Returns the object with a name and a type, null if there is none. */
     @Nullable
     public ObjectEntry<?, ?, ?> get(String name, String typeName) {

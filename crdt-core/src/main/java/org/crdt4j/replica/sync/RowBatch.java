@@ -135,7 +135,8 @@ public final class RowBatch {
         return entries.contains(entry);
     }
 
-    void add(ObjectEntry<?, ?, ?> entry) {
+    void add(ObjectEntry<?, ?, ?> listed) {
+        ObjectEntry<?, ?, ?> entry = state.objects().inPlaceOf(listed);
         if (contains(entry)) {
             return;
         }
@@ -146,7 +147,15 @@ public final class RowBatch {
             return;
         }
         AtomicEvents.Unit unit = state.history().atomic().unit(entry.name(), request.since());
-        put(entry, unit.names().size() > 1 ? codecs.together : codecs.alone);
+        if (unit.names().size() > 1) {
+            state.objects().get(entry.name()); // its group would unpack it anyway, and send it beside its copy
+            put(state.objects().inPlaceOf(entry), codecs.together);
+        } else {
+            put(entry, codecs.alone);
+            if (!state.objects().hasEntry(entry.name())) {
+                return; // it stays packed
+            }
+        }
         events.addAll(unit.events());
         for (String name : unit.names()) {
             if (bytes >= codecs.unitBytes()) {
