@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.CountStore.Entry;
-import org.jspecify.annotations.Nullable;
 
 /** Merges the stores of two counters that have diverged, see {@link CountStore#united}. */
 final class CountUnion {
@@ -24,19 +24,31 @@ final class CountUnion {
         NavigableMap<ReplicaId, Entry> mine = byOrigin(store);
         NavigableMap<ReplicaId, Entry> theirs = byOrigin(other);
         List<Entry> differing = new ArrayList<>();
+        CountStore united = CountStore.empty();
         Set<ReplicaId> origins = new TreeSet<>(mine.keySet());
         origins.addAll(theirs.keySet());
         for (ReplicaId origin : origins) {
             Entry here = mine.get(origin);
             Entry there = theirs.get(origin);
             boolean isZero = (here == null || here.isZero()) && (there == null || there.isZero());
-            if (!isZero && !Objects.equals(here, there)) {
-                differing.addAll(countsOf(here, there));
+            if (isZero || Objects.equals(here, there)) {
+                continue;
+            }
+            if (here != null && there != null && isOneCount(here, there)) {
+                Entry joined = here.join(there);
+                events.replace(CountStore.of(joined));
+                united = united.with(joined);
+                mine.put(origin, joined);
+            } else {
+                Stream.of(here, there).filter(Objects::nonNull).forEach(differing::add);
                 mine.remove(origin);
             }
         }
         if (differing.isEmpty()) {
-            return CountStore.empty();
+            if (!united.isEmpty()) {
+                events.next(); // like any reset
+            }
+            return united;
         }
         Dot dot = events.next();
         Entry own = mine.get(dot.replica());
@@ -46,23 +58,19 @@ final class CountUnion {
             sum = sum.add(BigInteger.valueOf(entry.total())).subtract(BigInteger.valueOf(entry.resetTotal()));
         }
         long total = sum.bitLength() < Long.SIZE ? sum.longValue() : sum.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
-        CountStore united = CountStore.of(
+        CountStore summed = CountStore.of(
                 own == null
                         ? new Entry(dot.replica(), dot.counter(), dot.counter(), total, 0, 0)
                         : new Entry(
                                 own.origin(), own.birth(), dot.counter(), total, own.resetEvent(), own.resetTotal()));
-        events.replace(united); // the context of the delta also needs the dot with which the own entry began
-        return united;
+        events.replace(summed); // the context of the delta also needs the dot with which the own entry began
+        return united.with(summed.entry(0));
     }
 
-    /* Entries with the same upper mark are one count, of which one side has dropped a reset. */
-    private static List<Entry> countsOf(@Nullable Entry here, @Nullable Entry there) {
-        if (here == null || there == null) {
-            return List.of(Objects.requireNonNull(here == null ? there : here));
-        }
-        boolean isSame =
-                here.birth() == there.birth() && here.event() == there.event() && here.total() == there.total();
-        return isSame ? List.of(here.join(there)) : List.of(here, there);
+    /* Entries with the same upper mark are one count, of which one side has dropped a reset. It stays in its place and only gets the reset
+     * again, so any number of replicas may repair it at once. */
+    private static boolean isOneCount(Entry here, Entry there) {
+        return here.birth() == there.birth() && here.event() == there.event() && here.total() == there.total();
     }
 
     private static NavigableMap<ReplicaId, Entry> byOrigin(CountStore store) {

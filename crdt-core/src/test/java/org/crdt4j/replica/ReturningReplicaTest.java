@@ -127,6 +127,26 @@ final class ReturningReplicaTest {
     }
 
     @Test
+    void count_doesNotCountTwice_ifTwoPairsRepairADroppedResetAtOnce() {
+        Replica fresh = cluster.open("fresh");
+        Replica other = cluster.open("other");
+        count(ship, 100);
+        cluster.settle(eu, us, ship);
+        List<byte[]> late = Talk.pushes(ship, replica -> count(replica, 1));
+        retireShip(false, ReturningReplicaTest::reset);
+        cluster.settle(eu, us, fresh, other);
+        List.of(us, other).forEach(replica -> replica.compact(List.of(replica.version())));
+        List.of(eu, us, fresh, other).forEach(replica -> replica.receiveAll(late));
+
+        Talk.among(eu, us);
+        Talk.among(fresh, other);
+        assertCounts(1, eu, us, fresh, other);
+        cluster.settle(eu, us, fresh, other, ship);
+
+        assertCounts(1, eu, us, fresh, other, ship);
+    }
+
+    @Test
     void resetCounts_areDropped_whenTheirReplicaIsBack() {
         count(ship, 100);
         cluster.settle(eu, us, ship);
