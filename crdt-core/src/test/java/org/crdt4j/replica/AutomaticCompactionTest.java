@@ -430,6 +430,7 @@ final class AutomaticCompactionTest {
     void latestRemovals_stayInTheLatestObjectsOnly() {
         for (int map = 0; map < 300; map++) {
             cluster.advance(Duration.ofMillis(1));
+            eu.map("map" + map).put("stays", "v");
             eu.map("map" + map).remove("key");
             if (map == 200) {
                 cluster.settle(eu, us);
@@ -438,9 +439,34 @@ final class AutomaticCompactionTest {
         cluster.days(2, eu, us);
 
         for (Replica replica : List.of(eu, us)) {
-            assertEquals(256, replica.stats().objects());
-            assertEquals(0, bytes(replica, "map43"));
-            assertEquals(1, dots(replica, "map44"));
+            assertEquals(1, dots(replica, "map43"));
+            assertEquals(2, dots(replica, "map44"));
+        }
+    }
+
+    @Test
+    void shortLivedMaps_stayOnlyAFew_andDoNotDisplaceTheRemovalsOfOthers() {
+        eu.map("quiet").put("stays", "v");
+        eu.map("quiet").remove("key");
+        for (int first = 0; first < 300; first += 100) {
+            for (int map = first; map < first + 100; map++) {
+                cluster.advance(Duration.ofMillis(1));
+                eu.map("map" + map).put("stays", "v");
+                eu.map("map" + map).remove("key");
+            }
+            cluster.settle(eu, us);
+            for (int map = first; map < first + 100; map++) {
+                cluster.advance(Duration.ofMillis(1));
+                eu.map("map" + map).remove("stays");
+            }
+            cluster.days(2, eu, us);
+        }
+
+        for (Replica replica : List.of(eu, us)) {
+            assertEquals(1 + 16, replica.stats().objects());
+            assertEquals(2, dots(replica, "quiet"));
+            assertEquals(0, bytes(replica, "map283"));
+            assertTrue(bytes(replica, "map284") > 0);
         }
     }
 

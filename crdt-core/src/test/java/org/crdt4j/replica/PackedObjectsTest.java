@@ -188,7 +188,8 @@ class PackedObjectsTest {
     @CsvSource({"40, false", "40, true", "520, false", "520, true"})
     void answer_hasEachOnce_ifTheyWereDeletedTogether(int names, boolean byScan) {
         eu.update(tx -> IntStream.range(0, names).forEach(number -> write(tx, number, "old")));
-        eu.update(tx -> IntStream.range(0, names).forEach(number -> draft(tx, number).delete()));
+        eu.update(tx ->
+                IntStream.range(0, names).forEach(number -> draft(tx, number).delete()));
         if (byScan) {
             eu.set("dropped").add("x");
             eu.set("dropped").delete();
@@ -201,7 +202,8 @@ class PackedObjectsTest {
         int rows = draftsIn(answer).size();
         assertTrue(rows <= (byScan ? 2 * names : names), rows + " rows"); // a scan also lists what it has sent ahead
         assertEquals(eu.version(), us.version());
-        IntStream.range(0, names).forEach(number -> assertEquals(1, draft(us, number).generation()));
+        IntStream.range(0, names)
+                .forEach(number -> assertEquals(1, draft(us, number).generation()));
     }
 
     @Test

@@ -22,7 +22,6 @@ final class LatestRemovals {
      * The order is that of their times, so that replicas select the same. */
 
     private static final int PER_OBJECT = 16;
-    private static final int OBJECTS = 256;
 
     private record Removal(HybridTimestamp time, Dot dot) {}
 
@@ -31,10 +30,12 @@ final class LatestRemovals {
 
     private final Map<ObjectEntry<?, ?, ?>, NavigableSet<Removal>> kept = new HashMap<>();
     private final NavigableMap<Removal, ObjectEntry<?, ?, ?>> byLatest = new TreeMap<>(ORDER);
+    private final int objects;
     private final Consumer<ObjectEntry<?, ?, ?>> released;
 
-    /** Takes the action that gets each object whose removals no longer stay. */
-    LatestRemovals(Consumer<ObjectEntry<?, ?, ?>> released) {
+    /** Takes the most objects whose removals stay, and the action that gets each object whose removals no longer do. */
+    LatestRemovals(int objects, Consumer<ObjectEntry<?, ?, ?>> released) {
+        this.objects = objects;
         this.released = released;
     }
 
@@ -62,7 +63,7 @@ final class LatestRemovals {
     }
 
     private boolean makeRoom(Removal removal) {
-        if (byLatest.size() < OBJECTS) {
+        if (byLatest.size() < objects) {
             return true;
         } else if (ORDER.compare(removal, byLatest.firstKey()) < 0) {
             return false;
@@ -73,7 +74,7 @@ final class LatestRemovals {
         return true;
     }
 
-    /** Forgets the objects that were dropped or replaced. */
+    /** Forgets all other objects, such as those that were dropped or replaced. */
     void retain(Predicate<ObjectEntry<?, ?, ?>> exists) {
         kept.keySet().removeIf(exists.negate());
         byLatest.values().removeIf(exists.negate());

@@ -39,7 +39,9 @@ final class Passes {
     private final Watermarks watermarks;
     private final Map<ObjectEntry<?, ?, ?>, Unsettled> unsettled = new HashMap<>();
 
-    private final LatestRemovals removals = new LatestRemovals(this::visitAgain);
+    /* Removals keep an empty object from being dropped. So few of those stay, and short-lived objects do not displace the others. */
+    private final LatestRemovals removals = new LatestRemovals(256, this::visitAgain);
+    private final LatestRemovals removalsOfEmpty = new LatestRemovals(16, this::visitAgain);
     private final ResetCounts counts;
 
     /* the objects in the queue that have something to drop although they have not changed */
@@ -101,6 +103,9 @@ final class Passes {
         horizon = next;
         stability = next.stability();
         work = 0;
+        objects.fingerprints().ofVisible(); // finds out which objects are empty
+        removals.retain(entry -> objects.contains(entry) && entry.isVisible());
+        removalsOfEmpty.retain(entry -> objects.contains(entry) && !entry.isVisible());
         long[] events = {0};
         state.version().forEach((origin, event) -> events[0] += event - done.get(origin));
         boolean isFew = events[0] <= MAX_INDEXED;
@@ -163,7 +168,8 @@ final class Passes {
         return new Sweep.Reserve() {
             @Override
             public boolean keepsRemoval(HybridTimestamp time, Dot dot) {
-                return !(entry.crdt() instanceof ExpiringMap<?, ?>) && removals.keeps(entry, time, dot);
+                return !(entry.crdt() instanceof ExpiringMap<?, ?>)
+                        && (entry.isVisible() ? removals : removalsOfEmpty).keeps(entry, time, dot);
             }
 
             @Override
@@ -204,6 +210,5 @@ final class Passes {
         done = done.join(doneOnce.meet(present.seenByAll()));
         doneOnce = present.seenByAll();
         unsettled.keySet().removeIf(entry -> !objects.contains(entry));
-        removals.retain(objects::contains);
     }
 }

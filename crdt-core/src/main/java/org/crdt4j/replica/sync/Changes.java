@@ -73,7 +73,8 @@ final class Changes extends Answer {
         RowBatch batch = replies.batch(request, groups, this::sendBefore);
         while (!batch.isFull() && left.hasNext()) {
             ObjectEntry<?, ?, ?> next = left.next();
-            if (!sent.contains(next) && !groups.contains(next)) { // the copy of a packed object is only known by its name
+            if (!sent.contains(next)
+                    && !groups.contains(next)) { // the copy of a packed object is only known by its name
                 batch.add(next);
             }
         }
