@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
@@ -495,11 +496,14 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         VersionVector before = version();
         List<Refusal> refusals = ExchangeFile.read(file, messages -> {
             List<Incoming> opened = decoder().decodeAll(messages);
-            return replicaLock.changing(
-                    () -> mending.importing(() -> protocol().reception.receiveAll(opened)), true);
+            return importing(() -> protocol().reception.receiveAll(opened));
         });
         imported(before);
         return refusals;
+    }
+
+    <R> R importing(Supplier<R> reception) {
+        return replicaLock.changing(() -> mending.importing(reception), true);
     }
 
     void imported(VersionVector before) {

@@ -190,13 +190,18 @@ public final class ReplicaLog {
 
     /** Like {@link Replica#receive} for a trusted message, whatever its timestamps are. The reaction says whether all of it was applied. */
     public Reaction replayOne(byte[] message) {
-        return lock.changing(
-                () -> {
-                    Reaction[] reaction = new Reaction[1];
-                    state.settings().clock().acceptingAnyTime(() -> reaction[0] = reception.apply(message));
-                    return reaction[0];
-                },
-                true);
+        return lock.changing(() -> receiveOne(message), true);
+    }
+
+    /** Like {@link #replayOne} for a message of an export. It puts back text that was typed beside compacted text, as its author would. */
+    public Reaction importOne(byte[] message) {
+        return replica.importing(() -> receiveOne(message));
+    }
+
+    private Reaction receiveOne(byte[] message) {
+        Reaction[] reaction = new Reaction[1];
+        state.settings().clock().acceptingAnyTime(() -> reaction[0] = reception.apply(message));
+        return reaction[0];
     }
 
     private List<byte[]> receive(List<byte[]> messages) {

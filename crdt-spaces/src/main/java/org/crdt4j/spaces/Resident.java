@@ -6,10 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
+import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException.Reason;
@@ -127,7 +129,7 @@ final class Resident extends Cached {
             if (!takesAll && !before.isConfirmed()) {
                 return; // a thread was in the middle of a change
             }
-            merge(missing);
+            merge(missing, ReplicaLog.of(replica)::replayOne);
         }
         if (takesAll && open != null) {
             before.unconfirmed.handOver(open, confirmation());
@@ -149,9 +151,11 @@ final class Resident extends Cached {
     }
 
     /** Applies and stores changes of other replicas. */
-    void merge(List<byte[]> messages) {
+    void merge(List<byte[]> messages, Function<byte[], Reaction> receiver) {
         unconfirmed.add(null, messages);
-        String unused = Replay.apply(replica, messages); // what is refused now is in the log for the next load
+        for (byte[] message : messages) {
+            String unused = Replay.apply(receiver, message); // what is refused now is in the log for the next load
+        }
         measure();
     }
 

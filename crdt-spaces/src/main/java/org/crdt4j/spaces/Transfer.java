@@ -36,8 +36,9 @@ final class Transfer {
         engine.await(Caller.use(engine, space, resident -> {
             checkNotAhead(resident, version, file);
             VersionVector before = resident.replica.version();
-            resident.merge(state);
-            ReplicaLog.of(resident.replica).imported(before);
+            ReplicaLog log = ReplicaLog.of(resident.replica);
+            resident.merge(state, log::importOne);
+            log.imported(before);
             return resident.confirmation();
         }));
     }

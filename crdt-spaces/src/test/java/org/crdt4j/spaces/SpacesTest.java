@@ -365,6 +365,37 @@ final class SpacesTest {
     }
 
     @Test
+    void import_putsTextBack_thatWasTypedBesideCompactedText(@TempDir Path directory) {
+        Path ofOffice = directory.resolve("office.crdt");
+        Path ofShip = directory.resolve("ship.crdt");
+        try (Replica office = Replica.builder("office").open();
+                Replica ship = Replica.builder("ship").open()) {
+            office.text("log").append("ab");
+            office.text("log").insert(1, "xy");
+            ship.receiveAll(office.deltasSince(ship.version()));
+            ship.text("log").insert(2, "1234");
+            office.text("log").delete(1, 3);
+            for (int round = 1; round <= 300; round++) { // many more removals than a text keeps in any case
+                office.text("log").insert(1, "-");
+                office.text("log").delete(1, 2);
+                if (round % 50 == 0) {
+                    office.compact(List.of(office.version()));
+                }
+            }
+            office.exportTo(ofOffice);
+            ship.exportTo(ofShip);
+        }
+        Space space = processes.start().space("voyage");
+        space.importFrom(ofOffice);
+
+        space.importFrom(ofShip);
+        space.importFrom(ofShip);
+
+        assertEquals("a1234b", space.text("log").toString());
+        assertEquals("a1234b", processes.start().space("voyage").text("log").toString());
+    }
+
+    @Test
     void oldExport_givesNoNewLease(@TempDir Path directory) {
         Path file = directory.resolve("old.crdt");
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
