@@ -24,6 +24,9 @@ final class Renaming {
     private int turns;
     private final Map<String, MarkMove> marks = new TreeMap<>();
 
+    /* the copies that have not taken the places of their originals */
+    private final List<Range> displaced = new ArrayList<>(0);
+
     /* the same moves by the first new name, built on demand */
     private @Nullable TreeMap<Dot, Move> byCopy;
 
@@ -55,6 +58,9 @@ final class Renaming {
         moves.put(new Dot(move.old.origin(), move.old.first()), move);
         if (byCopy != null) {
             byCopy.put(move.first, move);
+        }
+        if (!move.isInPlace) {
+            displaced.add(new Range(move.first.replica(), move.first.counter(), move.old.length()));
         }
     }
 
@@ -93,9 +99,25 @@ final class Renaming {
 
     /** Returns the earliest element whose place a copy has taken, or the given one if there is none. */
     Dot original(Dot name) {
+        return original(name, false);
+    }
+
+    /** Returns the earliest element that a copy stands for, wherever it was inserted. */
+    Dot earliest(Dot name) {
+        return original(name, true);
+    }
+
+    /** Returns the present names of the copies that have not taken the places of their originals. */
+    Names displaced() {
+        return of(new Names(displaced));
+    }
+
+    private Dot original(Dot name, boolean isAnywhere) {
         Dot now = name;
         int turn = turns;
-        for (Move move = moveTo(now); move != null && move.isInPlace && move.turn < turn; move = moveTo(now)) {
+        for (Move move = moveTo(now);
+                move != null && (isAnywhere || move.isInPlace) && move.turn < turn;
+                move = moveTo(now)) {
             now = new Dot(move.old.origin(), move.old.first() + now.counter() - move.first.counter());
             turn = move.turn;
         }

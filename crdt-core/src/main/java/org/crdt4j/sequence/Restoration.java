@@ -21,6 +21,9 @@ final class Restoration {
     /** Elements with adjacent tombstones, or ones that a compaction has dropped. */
     private record Part(@Nullable Place first, Dot name, int count) {}
 
+    /** The least and the greatest index at which the elements may be inserted. */
+    private record Gap(int low, int high) {}
+
     private final Order order;
     private final Removed removed;
     private final Reversal reversal;
@@ -42,6 +45,11 @@ final class Restoration {
         boolean hasEnd = next == null ? around.next() == null : !order.isRemoved(next);
         int low = hasStart && previous != null ? order.indexOf(previous) + 1 : 0;
         int high = hasEnd && next != null ? order.indexOf(next) : order.length();
+        if (low < high && !(hasStart && hasEnd)) {
+            Gap gap = amongDisplaced(new Gap(low, high));
+            low = gap.low;
+            high = gap.high;
+        }
         if (low >= high) {
             return List.of(new Piece(low, removed.weight()));
         }
@@ -63,6 +71,42 @@ final class Restoration {
     /** Returns whether the pieces take the places of their tombstones, and not that of a replacement. */
     boolean isAtTombstones() {
         return isAtTombstones;
+    }
+
+    /* A copy that took the place of a replacement may lie on the wrong side of the tombstones, so the place of its original counts. */
+    private Gap amongDisplaced(Gap gap) {
+        int low = gap.low;
+        int high = gap.high;
+        for (Names.Range copies : reversal.since.displaced().visibleIn(order)) {
+            int index = order.indexOf(order.get(copies.name()));
+            int before = countBefore(copies);
+            if (before > 0) {
+                low = Math.max(low, index + before);
+            }
+            if (before >= 0 && before < copies.length()) {
+                high = Math.min(high, index + before);
+            }
+        }
+        return low <= high ? new Gap(low, high) : gap;
+    }
+
+    /* returns how many of some copies were before the removed elements; -1 if a compaction has dropped what shows that */
+    private int countBefore(Names.Range copies) {
+        Place first = find(reversal.since.earliest(removed.names().first()));
+        int low = 0;
+        int high = copies.length();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            Place original = find(reversal.since.earliest(new Dot(copies.origin(), copies.first() + middle)));
+            if (first == null || original == null) {
+                return -1;
+            } else if (original.isBefore(first)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     private void place(@Nullable Place previous, int start, int end, int low, int high) {

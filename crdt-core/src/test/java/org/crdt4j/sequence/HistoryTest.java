@@ -415,6 +415,23 @@ class HistoryTest {
     }
 
     @Test
+    void undo_keepsTheOrderOfText_thatAnEarlierUndoHasPutInPlaceOfItsReplacement() {
+        link();
+        mine.append("abcd");
+        mine.delete(1, 2);
+        theirs.delete(1, 2);
+        mine.replace(1, 2, "X");
+        theirs.append("!");
+
+        mine.undo();
+        assertEquals("ad!", mine.toString());
+        mine.undo();
+
+        assertEquals("abd!", mine.toString());
+        assertEquals("abd!", theirs.toString());
+    }
+
+    @Test
     void undoOfAReplaceAll_allocatesInProportionToIt() {
         long few = allocatedByUndo(100);
         long many = allocatedByUndo(1_600);
