@@ -20,7 +20,7 @@ import org.crdt4j.replica.write.ReplicaLock;
  */
 public final class Compaction {
 
-    /* each takes the lock anew, for about a thousand rows */
+    /* each takes the lock again, for about a thousand rows */
     private static final int PORTIONS_IN_PASSING = 16;
 
     private final Automation automation;

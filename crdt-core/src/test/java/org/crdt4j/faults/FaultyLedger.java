@@ -27,7 +27,7 @@ import org.crdt4j.log.ReservationsLawsTest.Op;
 import org.crdt4j.testkit.Subject;
 import org.jspecify.annotations.Nullable;
 
-/** An oversell ledger over the library's own store, decided anew each time, with a place for each fault. */
+/** An oversell ledger over the library's own store, decided again each time, with a place for each fault. */
 final class FaultyLedger extends CausalCrdt<LogStore<Long>, Change> {
 
     private final Fault fault;

@@ -46,7 +46,7 @@ final class CompactingCluster {
         run(Duration.ofSeconds(10), 8, present);
     }
 
-    /** Lets days pass in which the replicas compare now and then. */
+    /** Lets days pass in which the replicas compare occasionally. */
     void days(int days, Replica... present) {
         run(Duration.ofHours(12), 2 * days, present);
         settle(present);

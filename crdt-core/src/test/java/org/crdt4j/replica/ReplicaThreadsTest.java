@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Several threads use one replica at once. How they interleave is different every time; what must come out is not: every change counts
- * once, every listener hears every change once and in order, and nobody waits for ever.
+ * once, every listener hears every change once and in order, and nobody waits forever.
  */
 class ReplicaThreadsTest {
 
@@ -285,7 +285,7 @@ class ReplicaThreadsTest {
         }
     }
 
-    /* would stop for ever if pushes or listeners were called under a lock */
+    /* would stop forever if pushes or listeners were called under a lock */
     @Test
     void replicasThatCallEachOther_doNotBlockEachOther() throws Exception {
         eu.onPush(us::receive);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Causal logs in replicas: what a replica has seen of other objects, answers in parts, lost messages and restarts must not make a post
- * wait for ever, nor show it before its time.
+ * wait forever, nor show it before its time.
  */
 class ReplicatedLogsTest {
 

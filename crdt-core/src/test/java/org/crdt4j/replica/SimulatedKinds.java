@@ -213,7 +213,7 @@ final class SimulatedKinds {
     }
 
     /**
-     * Maps of which each write has a given time, now and then an old one. An empty value is a removal. No write is older than a removal of its
+     * Maps of which each write has a given time, occasionally an old one. An empty value is a removal. No write is older than a removal of its
      * key that may have been compacted: those who have not compacted it would not take the write.
      */
     private static final class WritesMaps

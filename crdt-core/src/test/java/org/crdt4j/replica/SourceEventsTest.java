@@ -100,7 +100,7 @@ class SourceEventsTest {
         }
     }
 
-    /* 4 partitions of 100 events, 3 replicas of which any takes any part of any partition, pulls now and then, a restart */
+    /* 4 partitions of 100 events, 3 replicas of which any takes any part of any partition, pulls occasionally, a restart */
     private void consume(Random random, String seed) {
         InMemoryStorage storage = new InMemoryStorage();
         List<Replica> replicas = new ArrayList<>(List.of(replica("a", 11), replica("b", 12), stored(storage)));

@@ -158,13 +158,13 @@ public final class SpacesBuilder {
         return this;
     }
 
-    /** Keeps the {@linkplain Space#history history} of all spaces for ever. Every process that uses the store needs this setting. */
+    /** Keeps the {@linkplain Space#history history} of all spaces forever. Every process that uses the store needs this setting. */
     public SpacesBuilder keepHistory() {
         return keepHistory(ChronoUnit.FOREVER.getDuration());
     }
 
     /**
-     * Keeps the {@linkplain Space#history history} of all spaces for at least some time, and named versions for ever. Older revisions are
+     * Keeps the {@linkplain Space#history history} of all spaces for at least some time, and named versions forever. Older revisions are
      * dropped while a space is being written.
      */
     public SpacesBuilder keepHistory(Duration time) {

@@ -104,7 +104,7 @@ final class Threads {
         return thread;
     }
 
-    /** Waits briefly for the snapshots that are due. Otherwise a log that only short-lived processes write would grow for ever. */
+    /** Waits briefly for the snapshots that are due. Otherwise a log that only short-lived processes write would grow forever. */
     void finishSnapshots(Duration patience) {
         snapshotPool.shutdown();
         try {

@@ -47,7 +47,7 @@ final class SpareCopy<T extends Crdt<D, C>, D extends Delta<D>, C> {
         return taken;
     }
 
-    /** Whether the copy may stay, like a peer that has not compacted. It is replaced now and then, or it would only grow. */
+    /** Whether the copy may stay, like a peer that has not compacted. It is replaced occasionally, or it would only grow. */
     boolean outlastsCompaction() {
         return ++compactions <= MAX_COMPACTIONS;
     }

@@ -289,7 +289,7 @@ final class DurableStorageTest {
         assertThrows(CorruptDataException.class, () -> DurableStorage.open(killed, Durability.POWER_LOSS, ANYWHERE));
     }
 
-    /* adds elements, and keeps a snapshot now and then; returns what was acknowledged before the disk failed */
+    /* adds elements, and keeps a snapshot occasionally; returns what was acknowledged before the disk failed */
     private static Set<String> addUntilFull(Path into, FailingDisk disk) {
         Set<String> acknowledged = new TreeSet<>();
         try (Replica replica = open(DurableStorage.open(into, Durability.POWER_LOSS, disk))) {

@@ -4,7 +4,7 @@
  * org.crdt4j.spaces.history.SpaceHistory}.
  *
  * <p>A revision is an entry of the log. The log and the snapshots of a space work the same with and without history. Just before a snapshot
- * deletes entries, {@code Archive} copies them to marks of the store: {@code Chapter}s of entries that are compressed together, now and then a
+ * deletes entries, {@code Archive} copies them to marks of the store: {@code Chapter}s of entries that are compressed together, occasionally a
  * state to start from, and one {@code Index} that lists these and the names. A {@code Timeline} reads the archive and the log as one.
  *
  * <ul>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.store;
 
-/** A lease has ended, so nothing more may be written with it. Take another, and read each space anew. */
+/** A lease has ended, so nothing more may be written with it. Take another, and read each space again. */
 public final class FencedException extends Exception {
     private static final long serialVersionUID = 1L;
 

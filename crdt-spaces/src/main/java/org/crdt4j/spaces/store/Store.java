@@ -52,7 +52,7 @@ public interface Store extends AutoCloseable {
      * Takes an identity from the pool: one that was released or has expired, or else a new, random one. Take the lease before reading a
      * space: only then does the read have all events of the identity.
      *
-     * <p>After a restore the pool starts anew, since others may know events that the store has lost.
+     * <p>After a restore the pool starts over, since others may know events that the store has lost.
      */
     Lease lease(Duration duration);
 

@@ -51,7 +51,7 @@ final class Agenda implements InstantSource {
         events.add(new Event(now + millis, count++, task));
     }
 
-    /** Runs a task after a few milliseconds, and now and then much later. */
+    /** Runs a task after a few milliseconds, and occasionally much later. */
     void soon(String who, Runnable task) {
         SplittableRandom random = random(who);
         after(1 + random.nextInt(random.nextInt(20) == 0 ? 400 : 8), task);

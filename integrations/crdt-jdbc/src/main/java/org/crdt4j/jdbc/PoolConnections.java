@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Borrows a connection from the application's pool for each piece of work, and gives it back as it was. */
 final class PoolConnections implements Connections {
-    /** For a pool without a limit of its own: a database that has vanished must not hold a thread for ever. */
+    /** For a pool without a limit of its own: a database that has vanished must not hold a thread forever. */
     private static final int SILENCE_MILLIS = 30_000;
 
     private final DataSource pool;

@@ -41,7 +41,7 @@ final class Postgres implements Dialect {
     private static final String BEGIN = "begin isolation level read committed;"
             + " set local idle_in_transaction_session_timeout = '5s'; select " + GUARDS;
 
-    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit anew. */
+    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit again. */
     private static final String APPEND =
             """
             with lease as (

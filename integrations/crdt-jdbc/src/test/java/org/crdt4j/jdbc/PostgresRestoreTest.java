@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** After a restore, others may know events that the store has lost. So no identity may be used again, and the feed starts anew. */
+/** After a restore, others may know events that the store has lost. So no identity may be used again, and the feed starts over. */
 @Tag("slow")
 final class PostgresRestoreTest {
     private final Fixtures fixtures = new Fixtures();

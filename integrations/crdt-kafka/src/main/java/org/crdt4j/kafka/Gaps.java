@@ -6,7 +6,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Notices that a copy of the topics lacks changes. Its offsets cannot tell, since they start anew. But the changes after a gap belong to
+ * Notices that a copy of the topics lacks changes. Its offsets cannot tell, since they start over. But the changes after a gap belong to
  * epochs whose beginning is neither in the log nor in the marker. Not thread-safe.
  */
 final class Gaps {

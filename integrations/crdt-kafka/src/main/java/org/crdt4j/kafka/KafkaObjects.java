@@ -209,13 +209,13 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
      * copied. If this throws, the copy is incomplete; delete its topics.
      *
      * <p>With a multiple of the present number and the same {@code together}, objects of all types are copied exactly. With any other number their
-     * values are written anew, which is possible for the types that docs/integrations/kafka.md lists.
+     * values are written again, which is possible for the types that docs/integrations/kafka.md lists.
      *
      * @param target has the name of the new topics and their shards, and the same codec and types
      * @throws KafkaObjectsException if its topics have been used, or a shard cannot be read or written
      * @throws org.crdt4j.error.IncompatibleTypeException if the type of an object is not registered here
      * @throws IllegalArgumentException if the number is the same or a multiple, but {@code together} differs
-     * @throws UnsupportedOperationException if the number is no multiple, and the value of an object cannot be written anew
+     * @throws UnsupportedOperationException if the number is no multiple, and the value of an object cannot be written again
      */
     public void copyTo(KafkaObjectsBuilder target) {
         try (KafkaObjects copy = target.open()) {

@@ -23,7 +23,7 @@ final class Resharding {
 
     /* Each shard numbers the events of an identity from 1, so the states of two shards cannot be joined. A shard can be split, though:
      * each part keeps its version. With a multiple of the number of shards, every new shard is such a part. Otherwise the values are
-     * written anew, as changes of the target. */
+     * written again, as changes of the target. */
 
     private final Engine source;
     private final Engine target;

@@ -108,7 +108,7 @@ record CrdtProperties(
      * @param pollEvery How often the database is asked for changes of the loaded spaces.
      * @param patience How long loading waits for memory, and closing for a commit.
      * @param keepHistory Whether to keep the history of all spaces. All instances need the same setting.
-     * @param keepHistoryFor Keeps the history for this time, not for ever.
+     * @param keepHistoryFor Keeps the history for this time, not forever.
      * @param endpoint The WebSocket for clients.
      */
     record Spaces(

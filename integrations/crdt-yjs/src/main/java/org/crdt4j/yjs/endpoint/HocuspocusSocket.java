@@ -37,7 +37,7 @@ final class HocuspocusSocket {
     private final Runnable admitted;
     private final Map<String, Address> open = new ConcurrentHashMap<>();
 
-    /* Stateless messages that came before the token. Other messages need not be kept: after its token a provider synchronises anew. */
+    /* Stateless messages that came before the token. Other messages need not be kept: after its token a provider synchronises again. */
     private final List<Early> early = new ArrayList<>();
     private long earlyBytes;
 
