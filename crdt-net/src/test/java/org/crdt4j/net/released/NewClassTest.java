@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.net.node.GossipNode;
@@ -39,7 +40,7 @@ final class NewClassTest {
     private final Map<String, Running> nodes = new LinkedHashMap<>();
     private final Set<Delivery> delivered = new TreeSet<>();
     private final Set<String> sold = new TreeSet<>();
-    private final AtomicInteger refusals = new AtomicInteger();
+    private final List<RejectReason> refusals = new CopyOnWriteArrayList<>();
 
     /** A class that only the new application knows. */
     record Delivery(String order, int van) implements Comparable<Delivery> {
@@ -89,7 +90,7 @@ final class NewClassTest {
         sellEverywhere("all are new");
         nodes.forEach(
                 (name, running) -> assertEquals(delivered, deliveries(name).snapshot(), name));
-        assertEquals(0, refusals.get());
+        assertEquals(List.of(), refusals);
     }
 
     private ReplicatedSet<Delivery> deliveries(String name) {
@@ -112,7 +113,9 @@ final class NewClassTest {
                 .listener(new NodeListener() {
                     @Override
                     public void rejected(RejectReason reason, String remote) {
-                        refusals.incrementAndGet();
+                        if (reason != RejectReason.DUPLICATE_LINK) { // two nodes may dial each other at once
+                            refusals.add(reason);
+                        }
                     }
                 });
         nodes.values().forEach(other -> builder.seeds(other.node().address().toString()));

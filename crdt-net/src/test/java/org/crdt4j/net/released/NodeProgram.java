@@ -32,15 +32,22 @@ public final class NodeProgram implements AnyNode {
                 .listener(new NodeListener() {
                     @Override
                     public void rejected(RejectReason reason, String remote) {
-                        refusals.incrementAndGet();
+                        count(reason);
                     }
 
                     @Override
                     public void rejectedBy(RejectReason reason, String remote) {
-                        refusals.incrementAndGet();
+                        count(reason);
                     }
                 })
                 .start();
+    }
+
+    /* Two nodes may dial each other at once, and then close one of the links. */
+    private void count(RejectReason reason) {
+        if (reason != RejectReason.DUPLICATE_LINK) {
+            refusals.incrementAndGet();
+        }
     }
 
     @Override
