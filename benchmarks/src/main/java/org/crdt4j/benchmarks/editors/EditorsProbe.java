@@ -25,7 +25,7 @@ public final class EditorsProbe {
     private static final int PARAGRAPHS = 50;
     private static final int PHRASES = 16;
 
-    /** The stored pages at first and later, the clients (a multiple of five), their warm-up at full speed, and their measured rounds. */
+    /** The stored pages at first and later, the clients (a multiple of five), their warm-up, and their measured rounds. */
     record Sizes(int fewPages, int manyPages, int clients, int warmUpSeconds, int rounds) {}
 
     private final Path directory;

@@ -23,7 +23,6 @@ final class Typing {
 
     private static final int IN_A_DOCUMENT = 5;
     private static final int CONNECTING = 25;
-    private static final int PACED_ROUNDS_OF_A_SECOND = 2;
 
     final Histogram delays = new ConcurrentHistogram(3);
 
@@ -43,7 +42,8 @@ final class Typing {
         warmUp();
         delays.reset();
         long before = server.processorNanos();
-        type(sizes.rounds());
+        type();
+        awaitRounds(sizes.rounds());
         long used = server.processorNanos() - before;
         for (int id = 0; id < clients.size(); id++) {
             if (!clients.get(id)
@@ -77,26 +77,24 @@ final class Typing {
         }
     }
 
-    /* First as fast as the server can, so that a JVM finds its hot code. Then at the pace of typists, which leaves it the processor time to
-     * compile that code. */
+    /* As fast as the server can. At the pace of typists, a JVM would still be compiling during the measurement. */
     private void warmUp() throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(sizes.warmUpSeconds());
         do {
             clients.forEach(client -> client.type(System.nanoTime()));
             awaitRounds(1);
         } while (end - System.nanoTime() > 0);
-        type(PACED_ROUNDS_OF_A_SECOND * sizes.warmUpSeconds());
     }
 
     /* Each client has a random phase, so edits also come in bursts. */
-    private void type(int rounds) throws InterruptedException {
+    private void type() {
         Random random = new Random(1);
         long[] phases =
                 random.longs(clients.size(), 0, ROUND.toNanos()).sorted().toArray();
         List<Client> inTurn = new ArrayList<>(clients);
         Collections.shuffle(inTurn, random);
         long start = System.nanoTime();
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < sizes.rounds(); round++) {
             for (int turn = 0; turn < phases.length; turn++) {
                 long due = start + round * ROUND.toNanos() + phases[turn];
                 while (due - System.nanoTime() > 0) {
@@ -105,6 +103,5 @@ final class Typing {
                 inTurn.get(turn).type(due);
             }
         }
-        awaitRounds(rounds);
     }
 }

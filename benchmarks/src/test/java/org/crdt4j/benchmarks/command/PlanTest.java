@@ -97,7 +97,7 @@ class PlanTest {
     }
 
     @Test
-    void page_isCoveredByItsParts_inUnderNineMinutes() throws IOException {
+    void page_isCoveredByItsParts_inUnderSevenMinutes() throws IOException {
         PerformancePage page = PerformancePage.read();
         List<PerformancePage.Cell> cells = new ArrayList<>();
         double seconds = 0;
@@ -106,7 +106,7 @@ class PlanTest {
             seconds += Plan.seconds(part.steps(page, false), part.probes());
         }
         assertEquals(Set.copyOf(page.cells()), Set.copyOf(cells));
-        assertTrue(seconds < TEN_MINUTES * 0.9, "it takes " + Durations.text(seconds));
+        assertTrue(seconds < TEN_MINUTES * 0.7, "it takes " + Durations.text(seconds));
     }
 
     @Test
