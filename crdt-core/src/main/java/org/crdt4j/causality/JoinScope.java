@@ -12,8 +12,8 @@ public final class JoinScope {
     private final DotStore.@Nullable Owner owner;
     private boolean changed;
 
-    /* the scope of the whole join, if its object is mended afterwards */
-    private @Nullable JoinScope mended;
+    /* the scope of the whole join, if its object is repaired afterwards */
+    private @Nullable JoinScope outermost;
     private boolean isMendingRequested;
     private @Nullable DotCover stateSeen;
     private boolean isOfWholeState;
@@ -76,14 +76,14 @@ public final class JoinScope {
     @InternalApi
     public JoinScope withoutOwner() {
         JoinScope part = new JoinScope(mine, theirs, null);
-        part.mended = mended;
+        part.outermost = outermost;
         return part;
     }
 
     /** Declares that the receiving object belongs to a replica, which makes the events that the stores request. */
     @InternalApi
     public void offerMending() {
-        mended = this;
+        outermost = this;
     }
 
     /** Declares that the other side is the state of a peer, see {@link #stateSeen} and {@link #isOfWholeState}. */
@@ -96,26 +96,26 @@ public final class JoinScope {
     /** Returns whether a replica is joining the state of a peer, of which nothing was left out. */
     @InternalApi
     public boolean isOfWholeState() {
-        return mended != null && mended.isOfWholeState;
+        return outermost != null && outermost.isOfWholeState;
     }
 
     /** Returns all that the sender has seen if a replica is joining its state or a part of that; otherwise null. */
     @InternalApi
     public @Nullable DotCover stateSeen() {
-        return mended == null ? null : mended.stateSeen;
+        return outermost == null ? null : outermost.stateSeen;
     }
 
     /** Returns whether a request for mending would be followed. */
     @InternalApi
     public boolean offersMending() {
-        return mended != null;
+        return outermost != null;
     }
 
     /** Records that a store needs an event of this replica after the join. */
     @InternalApi
     public void requestMending() {
-        if (mended != null) {
-            mended.isMendingRequested = true;
+        if (outermost != null) {
+            outermost.isMendingRequested = true;
         }
     }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Several threads use one replica at once. How they interleave is different every time; what must come out is not: every change counts
- * once, every listener hears every change once and in order, and nobody waits forever.
+ * once, every listener hears every change once and in order, and no thread waits forever.
  */
 class ReplicaThreadsTest {
 

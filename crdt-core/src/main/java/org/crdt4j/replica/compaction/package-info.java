@@ -9,7 +9,7 @@
  *   <li>{@code Census} decides from its {@code Members} who is waited for and what all have. {@code ReportSchedule} paces the reports.
  *   <li>{@code Passes} lets the objects drop their metadata, in portions. Each type implements that in {@code Crdt.compact}.
  *   <li>{@code Watermarks} knows the objects whose removals have to wait for late writes.
- *   <li>{@code LatestRemovals} and {@code ResetCounts} select a bounded reserve of traces, for writes that nobody expects any more.
+ *   <li>{@code LatestRemovals} and {@code ResetCounts} select a bounded reserve of traces, for writes that are no longer expected.
  *   <li>{@code Retention} drops the objects that have been empty for long, as upkeep before each digest.
  * </ul>
  *

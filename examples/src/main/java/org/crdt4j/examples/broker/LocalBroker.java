@@ -83,7 +83,7 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * Returns a port for a broker. A closed connection lingers on it, so the system gives it to nobody else who asks for a free one.
+     * Returns a port for a broker. A closed connection lingers on it, so the system gives it to no other process that asks for a free one.
      *
      * @throws IOException if there is none
      */

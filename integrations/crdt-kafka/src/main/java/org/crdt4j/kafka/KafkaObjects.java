@@ -437,7 +437,7 @@ public final class KafkaObjects extends RoutedObjects implements AutoCloseable {
         } finally {
             isConfirmed = engine.stop();
         }
-        /* if nobody was in the middle of a change, what came after the wait is upkeep such as expiry, which others repeat */
+        /* if no thread was in the middle of a change, what came after the wait is upkeep such as expiry, which others repeat */
         if (!isConfirmed && (cause != null || !isIdle)) {
             throw new KafkaObjectsException(
                     Reason.UNREACHABLE,
