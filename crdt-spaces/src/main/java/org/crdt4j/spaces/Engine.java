@@ -1,80 +1,96 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import java.util.List;
-import java.util.Map;
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.loaded.Caller;
+import java.time.temporal.ChronoUnit;
+import org.crdt4j.spaces.client.Client;
+import org.crdt4j.spaces.socket.ClientNetwork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.replica.Subscription;
-import org.crdt4j.spaces.LostChangesException.Reason;
-import org.crdt4j.spaces.cache.Cache;
-import org.crdt4j.spaces.history.Archive;
-import org.crdt4j.spaces.protocol.Secrets;
-import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.client.Device;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.lease.Leases;
+import java.util.List;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-
-/** Wires the parts of open spaces, starts them and ends them. Thread-safe. */
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.rights.RightsFetcher;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.host.Signals;
+import org.crdt4j.spaces.snapshot.Snapshots;
+import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.replica.Subscription;
+import java.util.function.Supplier;
+import java.util.concurrent.ThreadLocalRandom;
+import org.crdt4j.spaces.threads.Threads;
+import org.crdt4j.spaces.loaded.Upkeep;
+import org.crdt4j.spaces.loaded.Wiring;
+/** Wires the parts of open spaces, starts them and ends them. None of the parts knows this class. Thread-safe. */
 final class Engine {
+
+    /** Where a client finds its server. */
+    record Server(ClientNetwork network, Supplier<String> tokens) {}
 
     /* Clients get a change as it was made while it is among these, and otherwise the object that it has changed. */
     private static final int RECENT_EVENT_BYTES = 64 << 10;
 
     final Settings settings;
-    final Store store;
-    final Leases leases;
-    final Threads threads;
-    final Monitor monitor;
-    final Cache<String, Resident> cache;
-    final Writer writer;
-    final Reader reader;
+    final LoadedSpaces spaces;
+    final SpaceHost host;
     final Snapshots snapshots;
     final Archive archive;
-    final Upkeep upkeep;
-    final Givers givers;
-    final Signals signals;
+    final RightsFetcher rights;
 
     /** Null unless these spaces are a client. */
-    final @Nullable ClientHost remote;
+    final @Nullable Client client;
 
     volatile boolean servesClients;
 
+    private final Store store;
+    private final Leases leases;
+    private final Threads threads;
+    private final Diagnostics diagnostics;
+    private final Upkeep upkeep;
+    private final @Nullable Device device;
+
     /* The handles through which listeners have subscribed, once for each listener. */
     private final Map<String, List<Space>> listening = new ConcurrentHashMap<>();
-    private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile Store.Subscription hints = () -> {};
 
-    Engine(Settings settings, Store store, ClientHost.@Nullable Remote server, Threads threads) {
+    Engine(Settings settings, Store store, @Nullable Server server, Threads threads) {
         this.settings = settings;
         this.store = store;
-        leases = new Leases(store, settings.lease());
         this.threads = threads;
-        monitor = new Monitor(settings.onLost(), threads.listeners);
-        cache = new Cache<>(
-                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
-                new Residents());
-        writer = new Writer(this, settings.lease());
-        reader = new Reader(this);
-        snapshots = new Snapshots(this);
-        archive = new Archive(new HistoryHost(this), settings.history());
-        upkeep = new Upkeep(this);
-        givers = new Givers(this);
-        signals = new Signals(this);
-        remote = server == null ? null : new ClientHost(this, server);
+        leases = new Leases(store, settings.lease());
+        diagnostics = new Diagnostics(settings.onLost(), threads.listeners);
+        spaces = new LoadedSpaces(settings, store, leases, threads, diagnostics, new Wires());
+        host = new SpaceHost(settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
+        archive = new Archive(host, settings.history());
+        snapshots = new Snapshots(settings, store, spaces, archive, threads.snapshots, diagnostics);
+        upkeep = new Upkeep(settings, spaces, threads.timer, diagnostics);
+        rights = new RightsFetcher(settings, store, leases, spaces, threads.readers, diagnostics);
+        if (server == null) {
+            device = null;
+            client = null;
+        } else {
+            device = new Device(store, server.network.clock());
+            client = new Client(host, device, server.network, server.tokens, threads.client, threads.receipts);
+        }
     }
 
     void start() {
-        if (remote == null) { // now, so that every backup has it, also one from before the first endpoint
+        if (client == null) { // now, so that every backup has it, also one from before the first endpoint
             byte[] unused = Secrets.receiptKey(store);
         }
-        threads.start("writer", writer);
+        threads.start("writer", spaces.writer);
         upkeep.start();
         connect();
     }
@@ -82,55 +98,60 @@ final class Engine {
     /** Begins to listen to the store, and to the server of a client. */
     void connect() {
         hints = store.listen(new Hints());
-        if (remote != null) {
-            remote.client.start();
+        if (client != null) {
+            client.start();
         }
     }
 
-    /** Returns the builder of the replica of a loaded space. */
-    ReplicaBuilder replica(String space) {
-        ReplicaBuilder builder = settings.replica(space, remote != null || servesClients ? RECENT_EVENT_BYTES : 0);
-        return remote == null ? builder : remote.configure(builder, space);
-    }
+    private final class Wires implements Wiring {
 
-    /** Returns the identity under which this process writes a space. */
-    ReplicaId identity(Tenure tenure, String space, int generation) {
-        ReplicaId leased = Tenure.identity(tenure.lease.identity(), space, generation);
-        return remote == null ? leased : remote.device.identity(space, leased.id());
-    }
-
-    private final class Residents implements Cache.Source<String, Resident> {
-
+        /* A client keeps empty objects, since the server may not know of their removal yet. */
         @Override
-        public Resident create(String space) {
-            return new Resident(Engine.this, space);
+        public ReplicaBuilder replica(String space) {
+            if (device == null) {
+                return settings.replica(space, servesClients ? RECENT_EVENT_BYTES : 0);
+            }
+            return settings.replica(space, RECENT_EVENT_BYTES)
+                    .time(device)
+                    .retention(ChronoUnit.FOREVER.getDuration())
+                    .id(device.identity(space, ThreadLocalRandom.current().nextLong()));
         }
 
         @Override
-        public void load(Resident resident, @Nullable Resident before, Runnable admit) {
-            resident.load(before, admit);
-            monitor.loads.increment();
+        public ReplicaId identity(String space, ReplicaId leased) {
+            return device == null ? leased : device.identity(space, leased.id());
         }
 
         @Override
-        public void replaced(Resident before, Resident after) {
-            listening.getOrDefault(after.name, List.of()).stream()
-                    .distinct()
-                    .forEach(space -> space.moveListeners(before.replica, after.replica));
+        public Map<String, byte[]> marks(String space, int generation) {
+            return client == null ? Map.of() : client.marks(space, generation);
         }
 
         @Override
-        public RuntimeException full() {
-            Throwable cause = monitor.writeFailure();
-            return cause != null
-                    ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
-                    : new IllegalStateException("the spaces that are in use or have listeners fill the "
-                            + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
+        public void edited(String space) {
+            if (client != null) {
+                client.edited(space);
+            }
         }
 
         @Override
-        public RuntimeException closed() {
-            return Engine.closed();
+        public void snapshotIsDue(String space) {
+            snapshots.request(space);
+        }
+
+        @Override
+        public void replaced(String space, Replica before, Replica after) {
+            listening.getOrDefault(space, List.of()).stream().distinct().forEach(each -> each.moveListeners(before, after));
+        }
+
+        @Override
+        public boolean isLockedHere(Replica replica) {
+            return Space.isLockedHere(replica);
+        }
+
+        @Override
+        public LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy) {
+            return new LostChangesException(space, reason, copy);
         }
     }
 
@@ -138,13 +159,13 @@ final class Engine {
 
         @Override
         public void changed(String space, long tag, long writerOfIt) {
-            reader.hint(space, tag, writerOfIt);
+            spaces.reader.hint(space, tag, writerOfIt);
         }
 
         @Override
         public void signalled(String space, byte[] data) {
-            givers.signalled(space, data);
-            signals.signalled(space, data);
+            rights.signalled(space, data);
+            host.signals().signalled(space, data);
         }
 
         @Override
@@ -153,22 +174,10 @@ final class Engine {
         }
     }
 
-    static IllegalStateException closed() {
-        return new IllegalStateException("the spaces are closed: open them again");
-    }
-
-    /** Returns the store, for a call of the application. */
-    Store openStore() {
-        if (isClosed.get()) {
-            throw closed();
-        }
-        return store;
-    }
-
     /** Keeps a space loaded for a listener. */
     Subscription keepOpen(Space space) {
         Caller.checkOutside("listening");
-        Subscription pin = cache.pin(space.name());
+        Subscription pin = spaces.cache.pin(space.name());
         listening.compute(space.name(), (name, before) -> {
             List<Space> handles = before == null ? new CopyOnWriteArrayList<>() : before;
             handles.add(space);
@@ -181,45 +190,11 @@ final class Engine {
         };
     }
 
-    /** Waits for a confirmation, for as long as the patience lasts. */
-    void await(CompletableFuture<Void> confirmation) {
-        try {
-            confirmation.get(settings.patience().toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failure) {
-            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
-        } catch (TimeoutException late) {
-            Throwable cause = monitor.writeFailure();
-            throw new StoreException(
-                    "the store has not confirmed the changes within " + settings.patience(),
-                    cause == null ? late : cause);
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
-            throw new StoreException("interrupted before the store confirmed the changes", interruption);
-        }
-    }
-
-    SpacesStats stats() {
-        List<Resident> loaded = cache.values();
-        return new SpacesStats(
-                loaded.size(),
-                cache.bytes(),
-                (int) loaded.stream()
-                        .filter(each -> !each.unconfirmed.isEmpty())
-                        .count(),
-                (int) loaded.stream().filter(Resident::isBehind).count(),
-                monitor.writeFailure() == null,
-                monitor.loads.sum(),
-                monitor.commits.sum(),
-                monitor.snapshots.sum(),
-                monitor.failures.get(),
-                monitor.fences.sum(),
-                monitor.losses.sum());
-    }
 
     /** Waits until all changes are stored, and gives the identity back. */
     void close() {
         Caller.checkOutside("closing");
-        if (isClosed.getAndSet(true)) {
+        if (!spaces.beginClosing()) {
             return;
         }
         CompletableFuture<Void> disconnected = disconnect();
@@ -227,12 +202,8 @@ final class Engine {
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
         boolean isStored = false;
         try {
-            await(disconnected);
-            await(allConfirmed()); // while spaces can still be replaced, as after a failover
-            monitor.ignoreFailures(); // background work is refused from now on
-            cache.refuseUses();
-            cache.values().forEach(Engine::expireLast);
-            await(allConfirmed());
+            spaces.await(disconnected);
+            spaces.storeAll();
             isStored = true;
             threads.finishSnapshots(settings.patience());
         } finally {
@@ -243,55 +214,29 @@ final class Engine {
         }
     }
 
-    /* The cache refuses uses by now, so the space cannot be held. */
-    private static void expireLast(Resident resident) {
-        try {
-            resident.expire();
-        } catch (IllegalStateException unloadedMeanwhile) {
-            // Unloading has done the same.
-        }
-    }
-
     private CompletableFuture<Void> disconnect() {
-        return remote == null ? CompletableFuture.completedFuture(null) : remote.client.close();
-    }
-
-    /* Changes that were dropped earlier are reported to onLost only. */
-    private CompletableFuture<Void> allConfirmed() {
-        return CompletableFuture.allOf(cache.values().stream()
-                .filter(resident -> !resident.isStale() || resident.awaitsSuccessor())
-                .map(Resident::confirmation)
-                .toArray(CompletableFuture<?>[]::new));
+        return client == null ? CompletableFuture.completedFuture(null) : client.close();
     }
 
     /** Stops at once, and leaves the lease to expire. */
     void abandon() {
-        if (!isClosed.getAndSet(true)) {
+        if (spaces.beginClosing()) {
             var unused = disconnect();
             stop(false);
         }
     }
 
     private void stop(boolean releases) {
-        monitor.close();
-        writer.close();
-        cache.values().forEach(resident -> resident.end(Reason.CLOSED));
+        diagnostics.close();
+        spaces.stop();
         Store.Lease last = leases.close();
         try (store) {
-            cache.close();
+            spaces.cache.close();
             hints.close();
             threads.close();
             if (releases) {
-                release(last);
+                Leases.release(last);
             }
-        }
-    }
-
-    /** Gives an identity back if the store answers. */
-    static void release(Store.Lease lease) {
-        try {
-            lease.release();
-        } catch (StoreException unreachable) { // then it expires
         }
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.host.SpaceHost;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -24,31 +26,30 @@ public final class Seats {
     /** The most bytes in a signal. */
     public static final int MAX_SIGNAL_BYTES = Store.MAX_SIGNAL_BYTES - HEADER_BYTES;
 
-    private final Engine engine;
+    private final SpaceHost host;
     private final long sender = ThreadLocalRandom.current().nextLong();
 
     /** Registers a type with the spaces, since snapshots are made without a handle that could name it. */
     public Seats(Spaces spaces, CrdtType<?, ?, ?> type) {
-        engine = spaces.engine;
-        engine.settings.configurations().add(replica -> replica.type(type));
+        host = spaces.engine.host;
+        host.settings().configurations().add(replica -> replica.type(type));
     }
 
     /** Loads a space with all that the store has now, and keeps it until the seat is closed. */
     public Seat take(String space) {
-        Caller.checkOutside("serving a space");
-        engine.reader.refresh(Store.checkName(space));
-        return new Seat(engine.cache.acquire(space));
+        host.checkMayWait("serving a space");
+        return new Seat(host, host.acquire(Store.checkName(space)));
     }
 
     /** Sends at most {@link #MAX_SIGNAL_BYTES} to the other instances on the same store. They are never stored, and may get lost. */
     public void signal(String space, byte[] data) {
         ByteBuffer signal = ByteBuffer.allocate(HEADER_BYTES + data.length);
-        engine.signals.send(space, signal.put(EDITORS).putLong(sender).put(data).array());
+        host.signals().send(space, signal.put(EDITORS).putLong(sender).put(data).array());
     }
 
     /** Calls a listener with the signals of other instances. It must not block. */
     public Subscription onSignal(BiConsumer<String, byte[]> listener) {
-        return engine.signals.listen(EDITORS, (space, data) -> {
+        return host.signals().listen(EDITORS, (space, data) -> {
             if (data.length >= HEADER_BYTES && ByteBuffer.wrap(data).getLong(1) != sender) {
                 listener.accept(space, Arrays.copyOfRange(data, HEADER_BYTES, data.length));
             }
@@ -62,36 +63,38 @@ public final class Seats {
     @InternalApi
     public static final class Seat implements AutoCloseable {
 
-        private final Resident resident;
+        private final SpaceHost host;
+private final LoadedSpace loaded;
         private final AtomicBoolean isClosed = new AtomicBoolean();
 
-        private Seat(Resident resident) {
-            this.resident = resident;
+        private Seat(SpaceHost host, LoadedSpace loaded) {
+this.host = host;
+            this.loaded = loaded;
         }
 
         /** {@return the replica, to read it and to listen} */
         public Replica replica() {
-            return resident.replica;
+            return loaded.replica();
         }
 
         /** {@return how often the space was deleted} */
         public int generation() {
-            return resident.generation();
+            return loaded.generation();
         }
 
         /** {@return whether the replica has accepted all of the log that it has read} */
         public boolean isWhole() {
-            return !resident.isBehind();
+            return !loaded.isBehind();
         }
 
         /** {@return whether the process was fenced, the space deleted, or the spaces closed} */
         public boolean isOver() {
-            return resident.isStale();
+            return loaded.isStale();
         }
 
         /** {@return whether it is known that the space was deleted} */
         public boolean isDeleted() {
-            return resident.isDeleted();
+            return loaded.isDeleted();
         }
 
         /**
@@ -105,28 +108,28 @@ public final class Seats {
             boolean isMade = false;
             try {
                 isMade = change.test(() -> {
-                    event[0] = resident.replica.version().get(resident.replica.id()) + 1;
-                    resident.unconfirmed.sign(event[0], author);
+                    event[0] = loaded.replica().version().get(loaded.replica().id()) + 1;
+                    loaded.unconfirmed.sign(event[0], author);
                 });
                 return isMade;
             } finally {
                 if (!isMade) {
-                    resident.unconfirmed.unsign(event[0], author);
+                    loaded.unconfirmed.unsign(event[0], author);
                 }
-                resident.settle();
+                loaded.settle();
             }
         }
 
         /** {@return a future that completes when the store has all changes so far, and fails if it never will} */
         public CompletableFuture<Void> confirmation() {
-            return resident.confirmation();
+            return loaded.confirmation();
         }
 
         /** Lets the space be unloaded within a second, unless it is used otherwise. */
         @Override
         public void close() {
             if (!isClosed.getAndSet(true)) {
-                resident.engine.cache.releaseIdle(resident);
+                host.release(loaded);
             }
         }
     }

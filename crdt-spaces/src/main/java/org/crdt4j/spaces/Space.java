@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.snapshot.Transfer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,13 +70,7 @@ public final class Space extends RoutedObjects {
      */
     public CompletableFuture<Void> confirm(Runnable changes) {
         Objects.requireNonNull(changes, "changes");
-        return Caller.confirm(() -> {
-            Resident loaded = engine.cache.peek(name);
-            if (loaded != null && (!loaded.isStale() || loaded.awaitsSuccessor())) {
-                Caller.note(loaded);
-            }
-            changes.run();
-        });
+        return engine.spaces.confirm(name, changes);
     }
 
     /** Changes several objects of this space as one event, like {@link Replica#update}. */
@@ -115,7 +111,7 @@ public final class Space extends RoutedObjects {
     /** Reads the store now, so that later reads see all that any process has confirmed. Otherwise changes arrive a moment later. */
     public void refresh() {
         Caller.checkOutside("refresh");
-        engine.reader.refresh(name);
+        engine.spaces.reader.refresh(name);
     }
 
     /** {@return a token of everything that has been read or written here in this space} Another process can {@link #await} it. */
@@ -146,7 +142,7 @@ public final class Space extends RoutedObjects {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(timeout, "timeout");
         Caller.checkOutside("waiting");
-        return TokenWait.begin(engine, name, token, timeout);
+        return engine.spaces.awaitToken(name, token, timeout);
     }
 
     /** {@return who has changed this space, its earlier versions, and the way back to one} See {@link SpacesBuilder#keepHistory()}. */
@@ -160,14 +156,14 @@ public final class Space extends RoutedObjects {
      * @throws IllegalStateException unless the spaces have a {@linkplain SpacesBuilder#server server}
      */
     public SpaceSync sync() {
-        if (engine.remote == null) {
+        if (engine.client == null) {
             throw new IllegalStateException("only a client synchronises: open the spaces with server(...)");
         }
-        return engine.remote.client.sync(name);
+        return engine.client.sync(name);
     }
 
     private void checkNoClient(String advice) {
-        if (engine.remote != null) {
+        if (engine.client != null) {
             throw new IllegalStateException("a client cannot " + advice);
         }
     }
@@ -212,8 +208,8 @@ public final class Space extends RoutedObjects {
      */
     public void exportTo(Path file) {
         Objects.requireNonNull(file, "file");
-        engine.await(confirm(() -> {}));
-        Transfer.export(engine, name, file);
+        engine.spaces.await(confirm(() -> {}));
+        Transfer.export(engine.settings, engine.spaces, name, file);
     }
 
     /**
@@ -227,7 +223,7 @@ public final class Space extends RoutedObjects {
         Objects.requireNonNull(file, "file");
         checkNoClient("import, since it writes only as itself: import at the server");
         Caller.checkOutside("importing");
-        Transfer.merge(engine, name, file);
+        Transfer.merge(engine.settings, engine.spaces, name, file);
     }
 
     /**
@@ -236,8 +232,8 @@ public final class Space extends RoutedObjects {
      */
     public void delete() {
         checkNoClient("delete a space: do that at the server, or take it from this device with sync().leave()");
-        engine.await(confirm(() -> {}).exceptionally(lost -> null));
-        engine.reader.reach(name, engine.openStore().delete(name));
+        engine.spaces.await(confirm(() -> {}).exceptionally(lost -> null));
+        engine.spaces.reader.reach(name, engine.spaces.openStore().delete(name));
     }
 
     @InternalApi
@@ -248,10 +244,10 @@ public final class Space extends RoutedObjects {
 
     @Override
     protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
-        if (engine.remote != null) {
-            engine.remote.client.use(name);
+        if (engine.client != null) {
+            engine.client.use(name);
         }
-        return Caller.use(engine, name, resident -> use.apply(resident.replica));
+        return engine.spaces.use(name, loaded -> use.apply(loaded.replica()));
     }
 
     @Override
@@ -265,7 +261,7 @@ public final class Space extends RoutedObjects {
     @Override
     protected void beforeAskingForRights(String counter, long amount) {
         Caller.checkOutside("requestRights");
-        engine.givers.call(name, counter, amount);
+        engine.rights.call(name, counter, amount);
     }
 
     void moveListeners(Replica before, Replica after) {

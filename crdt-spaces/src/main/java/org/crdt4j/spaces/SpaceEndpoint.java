@@ -110,7 +110,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
         private long maxSpaceBytes;
 
         private Builder(Engine engine, Authenticator<U> users, BiFunction<? super U, String, Access> access) {
-            if (engine.remote != null) {
+            if (engine.client != null) {
                 throw new IllegalArgumentException("these spaces are a client, so they cannot serve others");
             }
             this.engine = engine;
@@ -218,7 +218,7 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
                     Runtime.getRuntime().maxMemory() / 8,
                     maxSpaceBytes);
             engine.servesClients = true;
-            return new SpaceEndpoint(new Hub(new ServerHost(engine), rules));
+            return new SpaceEndpoint(new Hub(engine.host, rules));
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.loaded.Caller;
 import java.util.List;
 import java.util.Objects;
 import org.crdt4j.spaces.store.Store;
@@ -54,7 +55,7 @@ public final class Spaces implements AutoCloseable {
     public List<String> list(String prefix, String after, int limit) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(after, "after");
-        return engine.openStore().list(prefix, after, checkLimit(limit));
+        return engine.spaces.openStore().list(prefix, after, checkLimit(limit));
     }
 
     /**
@@ -69,8 +70,8 @@ public final class Spaces implements AutoCloseable {
             throw new IllegalArgumentException("a position is 0 or more, not " + after);
         }
         Caller.checkOutside("asking for changes");
-        List<Store.Changed> page = engine.openStore().feed(after, checkLimit(limit));
-        page.forEach(each -> engine.reader.reach(each.space(), each.head()));
+        List<Store.Changed> page = engine.spaces.openStore().feed(after, checkLimit(limit));
+        page.forEach(each -> engine.spaces.reader.reach(each.space(), each.head()));
         return page.stream()
                 .map(each -> new SpaceChange(
                         each.position(), each.space(), each.head().position() == 0))
@@ -86,14 +87,14 @@ public final class Spaces implements AutoCloseable {
 
     /** Lets a client that is offline try to connect now, for example because the device has found a network. Otherwise it does nothing. */
     public void reconnect() {
-        if (engine.remote != null) {
-            engine.remote.client.reconnect();
+        if (engine.client != null) {
+            engine.client.reconnect();
         }
     }
 
     /** {@return the figures for metrics and health checks} */
     public SpacesStats stats() {
-        return engine.stats();
+        return engine.spaces.stats();
     }
 
     /**

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.threads.Threads;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.time.Duration;
@@ -29,7 +32,7 @@ public final class SpacesBuilder {
     private final String name;
     private final List<Consumer<ReplicaBuilder>> configurations = new ArrayList<>();
     private @Nullable Store store;
-    private ClientHost.@Nullable Remote server;
+    private Engine.@Nullable Server server;
     private Codec codec = Codec.standard();
     private long memory = Runtime.getRuntime().maxMemory() / 4;
     private Duration idle = Duration.ofMinutes(5);
@@ -37,7 +40,7 @@ public final class SpacesBuilder {
     private Duration poll = Duration.ofSeconds(1);
     private Duration patience = Duration.ofSeconds(30);
     private @Nullable Duration history;
-    private Consumer<? super LostChangesException> onLost = lost -> Monitor.LOGGER.log(Level.ERROR, lost.getMessage());
+    private Consumer<? super LostChangesException> onLost = lost -> Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
 
     SpacesBuilder(String name) {
         this.name = Store.checkName(Objects.requireNonNull(name, "name"));
@@ -67,7 +70,7 @@ public final class SpacesBuilder {
 
     /** Like {@link #server(URI, Supplier)}, with a network of your choice. */
     public SpacesBuilder server(ClientNetwork network, Supplier<String> tokens) {
-        server = new ClientHost.Remote(
+        server = new Engine.Server(
                 Objects.requireNonNull(network, "network"), Objects.requireNonNull(tokens, "tokens"));
         return this;
     }
@@ -199,6 +202,7 @@ public final class SpacesBuilder {
         }
         Settings settings = new Settings(
                 name,
+ server != null,
                 memory,
                 idle,
                 lease,

@@ -4,6 +4,15 @@ package org.crdt4j.spaces;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import java.util.Map;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -17,9 +26,60 @@ import org.crdt4j.house.Impurity;
 final class HouseRulesTest {
     static final String ROOT = "org.crdt4j.spaces";
 
+    /** The packages by rank. Each may use those of a lower rank. The API package, whose key is empty, wires them. */
+    private static final Map<String, Integer> RANKS = Map.ofEntries(
+            Map.entry("threads", 0),
+            Map.entry("store", 1),
+            Map.entry("socket", 1),
+            Map.entry("cache", 1),
+            Map.entry("runtime", 2),
+            Map.entry("servlet", 2),
+            Map.entry("sync", 2),
+            Map.entry("lease", 2),
+            Map.entry("log", 2),
+            Map.entry("protocol", 3),
+            Map.entry("history", 3),
+            Map.entry("loaded", 3),
+            Map.entry("snapshot", 4),
+            Map.entry("rights", 4),
+            Map.entry("host", 5),
+            Map.entry("client", 6),
+            Map.entry("server", 6),
+            Map.entry("", 7));
+
+    /** The one exception to the ranks: every package may name these values of the API, which name nothing else of the module. */
+    private static final DescribedPredicate<JavaClass> SHARED = DescribedPredicate.describe(
+            "are shared", type -> type.getBaseComponentType().getName().matches(ROOT + "\\.(LostChangesException|SpacesStats)(\\$.*)?"));
+
     @ArchTest
-    static final ArchRule noCycles =
-            slices().matching("org.crdt4j.(**)").should().beFreeOfCycles();
+    static final ArchRule dependenciesPointDown = classes()
+            .should(new ArchCondition<>("have a rank, and depend only on lower ranks and on shared types") {
+                @Override
+                public void check(JavaClass type, ConditionEvents events) {
+                    String own = partOf(type);
+                    events.add(new SimpleConditionEvent(type, RANKS.containsKey(own), type.getName() + " has no rank"));
+                    for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                        JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                        boolean allowed = !target.getPackageName().startsWith(ROOT)
+                                || SHARED.test(target)
+                                || partOf(target).equals(own)
+                                || RANKS.getOrDefault(partOf(target), Integer.MAX_VALUE) < RANKS.getOrDefault(own, 0);
+                        events.add(new SimpleConditionEvent(dependency, allowed, dependency.getDescription()));
+                    }
+                }
+            });
+
+    @ArchTest
+    static final ArchRule sharedTypesNameOnlyEachOther = noClasses()
+            .that(SHARED)
+            .should()
+            .dependOnClassesThat(resideInAPackage(ROOT + "..").and(DescribedPredicate.not(SHARED)));
+
+    @ArchTest
+    static final ArchRule noCycles = slices().matching("org.crdt4j.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(DescribedPredicate.alwaysTrue(), SHARED);
 
     /** The cache serves crdt-kafka too, which has no store. */
     @ArchTest
@@ -58,4 +118,9 @@ final class HouseRulesTest {
 
     @ArchTest
     static final ArchTests common = ArchTests.in(CommonRules.class);
+
+    private static String partOf(JavaClass type) {
+        String[] names = type.getPackageName().substring(ROOT.length()).split("\\.", -1);
+        return names.length > 1 ? names[1] : "";
+    }
 }

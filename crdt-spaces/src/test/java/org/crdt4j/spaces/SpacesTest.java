@@ -35,6 +35,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedSet;
 import org.crdt4j.replica.ReplicatedText;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -559,14 +560,14 @@ final class SpacesTest {
             listeners.put(name, one.space(name).onChange("", change -> {}));
             one.space(name).set("cart").add("milk");
         }
-        Resident second = one.spaces().engine.cache.values().get(1);
+        LoadedSpace second = one.spaces().engine.spaces.cache.values().get(1);
         CompletableFuture<Void> unloaded = new CompletableFuture<>();
         atNextExpiry.set(
                 () -> { // the last one of the first space
-                    listeners.get(second.name).close();
+                    listeners.get(second.name()).close();
                     until(() -> {
-                        one.spaces().engine.cache.trim();
-                        return !one.spaces().engine.cache.contains(second.name);
+                        one.spaces().engine.spaces.cache.trim();
+                        return !one.spaces().engine.spaces.cache.contains(second.name());
                     });
                     unloaded.complete(null);
                 });

@@ -14,23 +14,23 @@ public record Stepped(Spaces spaces) {
     }
 
     public boolean wantsToCommit() {
-        return spaces.engine.writer.hasWork();
+        return spaces.engine.spaces.writer.hasWork();
     }
 
     /** Commits what is waiting, and renews the lease. */
     public void commit() {
-        spaces.engine.writer.step();
+        spaces.engine.spaces.writer.step();
     }
 
     public void poll() {
-        spaces.engine.reader.poll();
+        spaces.engine.spaces.reader.poll();
     }
 
     /** Unloads the spaces that are confirmed and have no listener, if they were opened with {@code unloadAfter} a millisecond. */
     public void unload() {
         long start = System.nanoTime();
         Line.until(() -> System.nanoTime() - start > 2_000_000);
-        spaces.engine.cache.trim();
+        spaces.engine.spaces.cache.trim();
     }
 
     public void snapshot(String space) {

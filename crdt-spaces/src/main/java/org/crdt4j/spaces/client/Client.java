@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.host.SpaceHost;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public final class Client {
     static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
     private static final String CLOSED = "the spaces are closed";
 
-    final DeviceSpaces spaces;
+    final SpaceHost spaces;
     final Device device;
     final Executor callbacks;
     final Connection connection;
@@ -40,7 +41,7 @@ public final class Client {
      * @param callbacks runs code of the application
      */
     public Client(
-            DeviceSpaces spaces,
+            SpaceHost spaces,
             Device device,
             ClientNetwork network,
             Supplier<String> tokens,

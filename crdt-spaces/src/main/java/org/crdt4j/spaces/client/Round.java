@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.host.SpaceHost;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -74,7 +75,7 @@ final class Round {
                 int most = client.connection.maxMessageBytes();
                 int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
                 track.parts.addAll(ReplicaLog.of(loaded.replica())
-                        .upload(server, Math.min(PART_BYTES, most / 4), wholeBytes, loaded::storedMessages));
+                        .upload(server, Math.min(PART_BYTES, most / 4), wholeBytes, () -> client.spaces.storedMessages(track.space)));
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(READ_ONLY);
             } else if (!server.covers(version)) {
@@ -87,7 +88,7 @@ final class Round {
             return false;
         });
         if (isAhead) { // a reader could put anything in the place of what the server has lost
-            restart(DeviceSpaces.Cause.RESTORED, "the database of the server was restored");
+            restart(SpaceHost.Cause.RESTORED, "the database of the server was restored");
         }
         track.uploadFrom = server;
         track.uploadEdits = edits;
@@ -217,8 +218,8 @@ final class Round {
             track.startOver();
             switch (why) {
                 case NO_ACCESS -> deny();
-                case DELETED -> restart(DeviceSpaces.Cause.DELETED, "it was deleted");
-                case RESTORED -> restart(DeviceSpaces.Cause.RESTORED, "the database of the server was restored");
+                case DELETED -> restart(SpaceHost.Cause.DELETED, "it was deleted");
+                case RESTORED -> restart(SpaceHost.Cause.RESTORED, "the database of the server was restored");
                 case TOO_MANY -> pause("the client has more spaces than the server allows: leave some");
                 case LATER -> pause("the server cannot serve the space now");
             }
@@ -229,7 +230,7 @@ final class Round {
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
     private void deny() {
         if (!track.cursor.receipt().version().isEmpty()) {
-            client.tracks.drop(track, DeviceSpaces.Cause.REVOKED, Rounds.NO_ACCESS);
+            client.tracks.drop(track, SpaceHost.Cause.REVOKED, Rounds.NO_ACCESS);
         }
         track.isDenied = true;
         track.isOutdated = false;
@@ -237,7 +238,7 @@ final class Round {
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */
-    private void restart(DeviceSpaces.Cause cause, String reason) {
+    private void restart(SpaceHost.Cause cause, String reason) {
         boolean hasLoss = track.hasUnsent();
         client.tracks.drop(track, cause, reason);
         if (hasLoss) {

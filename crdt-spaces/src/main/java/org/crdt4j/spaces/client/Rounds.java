@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.host.SpaceHost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -182,7 +183,7 @@ final class Rounds {
     }
 
     ReplicaObjects reset(Track track) {
-        ReplicaObjects copy = client.tracks.drop(track, DeviceSpaces.Cause.ASKED, "it was reset");
+        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, "it was reset");
         track.fail(track.dropReason);
         consider(track);
         return copy;
@@ -190,7 +191,7 @@ final class Rounds {
 
     ReplicaObjects leave(Track track) {
         track.isLeft = true; // first, so that a use in the meantime counts
-        ReplicaObjects copy = client.tracks.drop(track, DeviceSpaces.Cause.ASKED, "it was left");
+        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, "it was left");
         track.fail(track.dropReason);
         if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
             client.connection.send(new Frame.Leave(track.space));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.host.SpaceHost;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -30,7 +31,7 @@ final class Tracks {
 
     /** Finds the spaces of earlier runs, without loading any. Each commit has a cursor, so none with changes is missed. */
     void load() {
-        Store store = client.spaces.store();
+        Store store = client.spaces.deviceStore();
         List<Store.Mark> page = store.marksNamed(Cursor.MARK, "", PAGE);
         while (!page.isEmpty()) {
             Map<String, Store.Head> heads =
@@ -90,14 +91,14 @@ final class Tracks {
     }
 
     /** Deletes a space from the device, and returns what it was. */
-    ReplicaObjects drop(Track track, DeviceSpaces.Cause cause, String reason) {
+    ReplicaObjects drop(Track track, SpaceHost.Cause cause, String reason) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(
                 track.space,
                 cause,
                 () -> track.drops.compareAndSet(drops, drops + 1),
-                version -> cause == DeviceSpaces.Cause.RESTORED || hasUnconfirmed(track, version));
+                version -> cause == SpaceHost.Cause.RESTORED || hasUnconfirmed(track, version));
         track.cursor = Cursor.NONE;
         track.sentEdits = edits;
         track.dropReason = reason;

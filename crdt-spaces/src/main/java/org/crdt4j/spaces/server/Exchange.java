@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -103,7 +104,7 @@ final class Exchange {
         }
     }
 
-    private void accept(ServedSpaces.Loaded loaded, byte[] upload, VersionVector vouched) {
+    private void accept(LoadedSpace loaded, byte[] upload, VersionVector vouched) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
             return; // the store has gone back; the client learns that from the reply, and sends more
@@ -156,7 +157,7 @@ final class Exchange {
             ReplicaLog.Download download = ReplicaLog.of(loaded.replica()).download(has);
             VersionVector version = download.version();
             if (!version.isEmpty()) {
-                loaded.expectLateChanges();
+                hub.spaces.expectLateChanges(loaded);
             }
             boolean keepsReceipt = watch.receipt != null;
             VersionVector before = watch.receipt == null ? VersionVector.empty() : watch.receipt.version();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import org.crdt4j.spaces.host.SpaceHost;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class Hub implements SocketEndpoint {
 
     private static final int NAMES_OF_A_QUERY = 1_000;
 
-    final ServedSpaces spaces;
+    final SpaceHost spaces;
     final Rules rules;
     final Seals seals;
     final Rooms rooms = new Rooms(this);
@@ -65,7 +66,7 @@ public final class Hub implements SocketEndpoint {
     private volatile long pollAt;
 
     /** Starts to listen to the store. */
-    public Hub(ServedSpaces spaces, Rules rules) {
+    public Hub(SpaceHost spaces, Rules rules) {
         this.spaces = spaces;
         this.rules = rules;
         seals = new Seals(spaces.store());
@@ -114,7 +115,7 @@ public final class Hub implements SocketEndpoint {
         sessions.forEach(session -> session.tick(now));
         rooms.tick(now);
         if (now >= pollAt && !watchers.isEmpty() && isPolling.compareAndSet(false, true)) {
-            spaces.workers().execute(this::poll);
+            spaces.threads().sessions.execute(this::poll);
         }
     }
 

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.host;
+
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.loaded.Caller;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.crdt4j.spaces.snapshot.Copies;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.store.FencedException;
+import java.util.function.Function;
+import org.crdt4j.spaces.lease.Leases;
+import java.util.List;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.snapshot.Milestones;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.Threads;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.spaces.LostChangesException.Reason;
+
+/** The one facade of open spaces for the parts that build on them: the server, the client, the history and the editors. Thread-safe. */
+public final class SpaceHost implements Archive.Host {
+
+    /** Why a client drops a space from its device. */
+    public enum Cause {
+        /** The application has asked for it, and gets the copy. */
+        ASKED,
+        /** The user may no longer read it. */
+        REVOKED,
+        /** It was deleted at the server. */
+        DELETED,
+        /** The database of the server was restored, and this client cannot upload what was lost. */
+        RESTORED
+    }
+
+    private final Settings settings;
+    private final Store store;
+    private final Leases leases;
+    private final LoadedSpaces spaces;
+    private final Threads threads;
+    private final Signals signals;
+    private final Copies copies;
+
+    public SpaceHost(Settings settings, Store store, Leases leases, LoadedSpaces spaces, Threads threads, Signals signals) {
+        this.settings = settings;
+        this.store = store;
+        this.leases = leases;
+        this.spaces = spaces;
+        this.threads = threads;
+        this.signals = signals;
+        copies = new Copies(settings);
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    public Threads threads() {
+        return threads;
+    }
+
+    public Signals signals() {
+        return signals;
+    }
+
+    /** Returns the store, or throws once closing has begun. */
+    @Override
+    public Store store() {
+        return spaces.openStore();
+    }
+
+    /** Returns the store of a client's device. Unlike {@link #store} it is available during closing, when the client saves its state. */
+    public Store deviceStore() {
+        return store;
+    }
+
+    /** Runs code on a space, which is loaded if necessary. The code must not keep the space. */
+    public <R> R use(String space, Function<? super LoadedSpace, ? extends R> code) {
+        return spaces.use(space, code);
+    }
+
+    /** Loads a space with all that the store has now, and keeps that copy in memory until it is {@linkplain #release released}. */
+    public LoadedSpace acquire(String space) {
+        spaces.reader.refresh(space);
+        return spaces.cache.acquire(space);
+    }
+
+    /** Ends an {@link #acquire}. The space is unloaded within a second, unless it is used otherwise. */
+    public void release(LoadedSpace loaded) {
+        spaces.cache.releaseIdle(loaded);
+    }
+
+    /** Applies what the store has now, if the space is loaded, unless its head has a tag that is known to be the latest. */
+    public void refresh(String space, @Nullable Long latestTag) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        if (latestTag == null || loaded == null || loaded.head().tag() != latestTag) {
+            spaces.reader.refresh(space);
+        }
+    }
+
+    /** Runs code of the application, and returns a future that completes when the store has its changes. */
+    public CompletableFuture<Void> confirm(String space, Runnable changes) {
+        return spaces.confirm(space, Objects.requireNonNull(changes, "changes"));
+    }
+
+    /** Throws if the calling thread holds the lock of a space, and so must not wait for another thread. */
+    public void checkMayWait(String action) {
+        Caller.checkOutside(action);
+    }
+
+    /** Records that a client has a space, and may come back with changes after any time. */
+    public void expectLateChanges(LoadedSpace loaded) {
+        if (!loaded.hasClients) {
+            Milestones.noteClients(store, loaded.name(), loaded.generation());
+            loaded.hasClients = true;
+        }
+    }
+
+    /** Returns the messages of a log after its snapshot. */
+    public List<byte[]> storedMessages(String space) {
+        return store.read(space, 0).entries().stream()
+                .flatMap(entry -> Entries.unpack(entry.data()).stream())
+                .toList();
+    }
+
+    /** Writes marks in one commit. */
+    public void save(List<Store.Append> marks) {
+        try {
+            leases.current().lease.append(marks);
+        } catch (FencedException fenced) {
+            throw new StoreException("another process has taken the identity of this one", fenced);
+        }
+    }
+
+    /**
+     * Deletes a space from the device of a client, and returns what it was. The store deletes first. No later change of the loaded copy can be
+     * stored, so none gets lost without a report.
+     *
+     * @param deleted runs once the store has deleted it, before the application can notice; on any thread, and perhaps repeatedly
+     * @param hasLoss tells from the last version whether the application has to hear of lost changes
+     */
+    public ReplicaObjects drop(String space, Cause cause, Runnable deleted, Predicate<VersionVector> hasLoss) {
+        Reason reason = switch (cause) {
+            case ASKED, DELETED -> Reason.DELETED;
+            case REVOKED -> Reason.REVOKED;
+            case RESTORED -> Reason.FENCED;
+        };
+        Replica copy = spaces.use(space, loaded -> {
+            loaded.dropping = new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted);
+            try {
+                store.delete(space);
+            } catch (RuntimeException failure) {
+                loaded.dropping = null;
+                throw failure;
+            }
+            loaded.end(Reason.DELETED);
+            loaded.dropping = new LoadedSpace.Dropping(
+                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted);
+            return loaded.replica();
+        });
+        spaces.reader.request(space);
+        return copy;
+    }
+
+    @Override
+    public Replica replicaOf(String space, Store.Log log) {
+        return copies.replicaOf(space, new LogRead(log, space, 0));
+    }
+
+    @Override
+    public byte[] stateOf(String space, Store.Log log) {
+        return Entries.pack(copies.stateOf(space, new LogRead(log, space, 0)));
+    }
+
+    @Override
+    public List<byte[]> messagesIn(byte[] data) {
+        return Entries.unpack(data);
+    }
+
+    @Override
+    public void awaitStored(String space) {
+        Caller.checkOutside("the history");
+        spaces.await(spaces.confirm(space, () -> {}));
+    }
+
+    @Override
+    public void change(String space, Consumer<Replica> change) {
+        Caller.checkOutside("refresh");
+        spaces.reader.refresh(space);
+        spaces.await(spaces.confirm(space, () -> spaces.use(space, loaded -> {
+            change.accept(loaded.replica());
+            return true;
+        })));
+    }
+}

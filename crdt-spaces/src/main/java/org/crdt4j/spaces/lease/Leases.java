@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.lease;
+
+import org.crdt4j.spaces.store.StoreException;
+import java.time.Duration;
+import java.util.concurrent.locks.ReentrantLock;
+import org.crdt4j.spaces.store.Store;
+
+/** The lease of this process. When it has ended, the next caller takes another. Thread-safe. */
+public final class Leases {
+
+    private final Store store;
+    private final Duration duration;
+    private final ReentrantLock taking = new ReentrantLock();
+    private volatile HeldLease current;
+    private boolean isClosed;
+
+    public Leases(Store store, Duration duration) {
+        this.store = store;
+        this.duration = duration;
+        current = new HeldLease(store, duration);
+    }
+
+    /** Returns the identity of the last lease, without taking a new one. */
+    public long identity() {
+        return current.lease.identity();
+    }
+
+    public HeldLease current() {
+        HeldLease known = current;
+        if (!known.isOver()) {
+            return known;
+        }
+        taking.lock();
+        try {
+            if (isClosed) {
+                throw closed();
+            }
+            if (current.isOver()) {
+                current = new HeldLease(store, duration);
+            }
+            return current;
+        } finally {
+            taking.unlock();
+        }
+    }
+
+    /** Returns the exception for a use of spaces that are closed. */
+    public static IllegalStateException closed() {
+        return new IllegalStateException("the spaces are closed: open them again");
+    }
+
+    /** Gives an identity back. If the store does not answer, the lease expires instead. */
+    public static void release(Store.Lease lease) {
+        try {
+            lease.release();
+        } catch (StoreException unreachable) { // then it expires
+        }
+    }
+
+    /** Takes no further lease, and returns the last one. */
+    public Store.Lease close() {
+        taking.lock();
+        try {
+            isClosed = true;
+            current.end();
+            return current.lease;
+        } finally {
+            taking.unlock();
+        }
+    }
+}

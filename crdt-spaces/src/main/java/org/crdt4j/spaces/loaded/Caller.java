@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import org.crdt4j.spaces.cache.Cache;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The spaces that a thread is using. Not thread-safe: each thread has its own, while it is within a call. */
+public final class Caller {
+
+    private static final ThreadLocal<@Nullable LoadedSpace> INNERMOST = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Caller> CONFIRMING = new ThreadLocal<>();
+
+    private final Set<LoadedSpace> used = new HashSet<>();
+    private int pruneAt = 256;
+
+    private Caller() {}
+
+    /** Runs code on a space, which is loaded if necessary. */
+    static <R> R use(Cache<String, LoadedSpace> cache, String space, Function<? super LoadedSpace, ? extends R> code) {
+        LoadedSpace outer = INNERMOST.get();
+        if (outer != null && outer.isLockedHere()) {
+            if (!outer.is(cache, space)) {
+                throw refusal(outer, "space '" + space + "' cannot be used");
+            }
+            return code.apply(outer);
+        }
+        LoadedSpace loaded = cache.acquire(space);
+        INNERMOST.set(loaded);
+        try {
+            return code.apply(loaded);
+        } finally {
+            INNERMOST.set(outer);
+            try {
+                loaded.settle();
+                note(loaded);
+            } finally {
+                cache.release(loaded);
+            }
+        }
+    }
+
+    /** Refuses what could wait for another thread, if this one holds the lock of a space. */
+    public static void checkOutside(String action) {
+        LoadedSpace outer = INNERMOST.get();
+        if (outer != null && outer.isLockedHere()) {
+            throw refusal(outer, action + " is not possible");
+        }
+    }
+
+    /* Two threads that did this in opposite order would deadlock. It is always refused, so that the first test shows it. */
+    private static IllegalStateException refusal(LoadedSpace outer, String what) {
+        return new IllegalStateException(
+                what + " inside update(...) or read(...) of space '" + outer.name() + "': do it before or after");
+    }
+
+    /** Includes a space in the confirmation that this thread is collecting, if any. */
+    static void note(LoadedSpace loaded) {
+        Caller caller = CONFIRMING.get();
+        if (caller != null && caller.used.add(loaded) && caller.used.size() > caller.pruneAt) {
+            caller.used.removeIf(LoadedSpace::isConfirmed); // they would stay in memory after they are unloaded
+            caller.pruneAt = Math.max(caller.pruneAt, 2 * caller.used.size());
+        }
+    }
+
+    /** Runs code, and returns a future for the changes of all spaces that it used. */
+    static CompletableFuture<Void> confirm(Runnable code) {
+        checkOutside("confirm");
+        Caller outer = CONFIRMING.get();
+        Caller mine = new Caller();
+        CONFIRMING.set(mine);
+        try {
+            code.run();
+        } finally {
+            CONFIRMING.set(outer);
+            if (outer != null) {
+                outer.used.addAll(mine.used);
+            }
+        }
+        return mine.used.size() == 1
+                ? mine.used.iterator().next().confirmation()
+                : CompletableFuture.allOf(
+                        mine.used.stream().map(LoadedSpace::confirmation).toArray(CompletableFuture<?>[]::new));
+    }
+}

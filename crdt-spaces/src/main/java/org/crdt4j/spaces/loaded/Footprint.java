@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+/**
+ * An upper bound for the heap of a loaded space: what was last measured, and the most that the messages since can have added. Changes often
+ * replace each other, so the space is measured again when the bound has doubled. Not thread-safe.
+ */
+final class Footprint {
+
+    /* what the measurement leaves out: the parts of a replica that do not grow, and those of this module */
+    private static final long HEAP_OF_A_SPACE = 5_500;
+
+    /* A multimap of small numbers takes 35 bytes for an encoded one, most types about 12, and a long text 1. */
+    private static final long MOST_HEAP_OF_A_BYTE = 40;
+    private static final long USUAL_HEAP_OF_A_BYTE = 12;
+    private static final long HEAP_OF_AN_UNCONFIRMED_BYTE = 3;
+    /* In a small space the first change of each object dominates: 64 bytes for an encoded one in an operation-based text. */
+    private static final long SMALL_BYTES = 1 << 10;
+    private static final long MOST_HEAP_OF_A_FIRST_BYTE = 80;
+    private static final long HEAP_OF_AN_EMPTY_STATE = 2_200;
+
+    private static final long LEAST_GROWTH = 4 << 10;
+    private static final long LOOSE = 8;
+
+    private long measured;
+    private long growth;
+
+    /** Makes a guess before a space is decoded. */
+    void expect(long encodedBytes) {
+        measured = USUAL_HEAP_OF_A_BYTE * encodedBytes;
+    }
+
+    /** Takes a bound in place of the first measurement, which takes much of the time to load a small space. Returns false for a larger one. */
+    boolean guess(long encodedBytes) {
+        if (encodedBytes > SMALL_BYTES) {
+            return false;
+        }
+        measured = HEAP_OF_AN_EMPTY_STATE;
+        growth += MOST_HEAP_OF_A_FIRST_BYTE * encodedBytes;
+        return true;
+    }
+
+    void add(long messageBytes) {
+        growth += MOST_HEAP_OF_A_BYTE * messageBytes;
+    }
+
+    long growth() {
+        return growth;
+    }
+
+    /** Whether a measurement could halve the bound. Its cost is then a constant for each change. */
+    boolean hasDoubled() {
+        return growth > Math.max(LEAST_GROWTH, measured);
+    }
+
+    /** Whether the bound says so little that it should be measured even while memory is plentiful. */
+    boolean isLoose() {
+        return growth > LOOSE * (measured + 8 * LEAST_GROWTH);
+    }
+
+    /** Records a measurement that began at some growth. */
+    void measured(long bytes, long growthBefore) {
+        measured = bytes + bytes / 8; // the measurement is off by up to a tenth
+        growth = Math.max(0, growth - growthBefore);
+    }
+
+    long heap(long unconfirmedBytes) {
+        return HEAP_OF_A_SPACE + measured + growth + HEAP_OF_AN_UNCONFIRMED_BYTE * unconfirmedBytes;
+    }
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.crdt4j.spaces.cache.Cache;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.lease.Leases;
+import java.util.List;
+import org.crdt4j.spaces.log.LogRead;
+import org.jspecify.annotations.Nullable;
+import org.crdt4j.replica.ReadToken;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.SpacesStats;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.Threads;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.crdt4j.spaces.LostChangesException.Reason;
+
+/** The spaces that are in memory, with the writer and the reader that keep them in step with the store. Thread-safe. */
+public final class LoadedSpaces {
+
+    public final Cache<String, LoadedSpace> cache;
+    public final Writer writer;
+    public final Reader reader;
+
+    private final Settings settings;
+    private final Store store;
+    private final Leases leases;
+    private final Threads threads;
+    private final Diagnostics diagnostics;
+    private final Wiring wiring;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    public LoadedSpaces(Settings settings, Store store, Leases leases, Threads threads, Diagnostics diagnostics, Wiring wiring) {
+        this.settings = settings;
+        this.store = store;
+        this.leases = leases;
+        this.threads = threads;
+        this.diagnostics = diagnostics;
+        this.wiring = wiring;
+        cache = new Cache<>(
+                new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
+                new Loader());
+        writer = new Writer(settings, leases, cache, diagnostics, wiring, this::refreshSoon);
+        reader = new Reader(store, cache, writer, threads.readers, diagnostics);
+    }
+
+    private void refreshSoon(String space) {
+        reader.request(space);
+    }
+
+    /** Runs code on a space, which is loaded if necessary. The code must not keep the space. */
+    public <R> R use(String space, Function<? super LoadedSpace, ? extends R> code) {
+        return Caller.use(cache, space, code);
+    }
+
+    /** Runs code, and returns a future for its changes and for the earlier changes of a space. */
+    public CompletableFuture<Void> confirm(String space, Runnable changes) {
+        return Caller.confirm(() -> {
+            LoadedSpace loaded = cache.peek(space);
+            if (loaded != null && (!loaded.isStale() || loaded.awaitsSuccessor())) {
+                Caller.note(loaded);
+            }
+            changes.run();
+        });
+    }
+
+    /** Returns a future that says whether a space has got the changes of a token in time. */
+    public CompletableFuture<Boolean> awaitToken(String space, ReadToken token, Duration timeout) {
+        return TokenWait.begin(this, threads.receipts, space, token, timeout);
+    }
+
+    /** Returns the store, for a call of the application. */
+    public Store openStore() {
+        if (isClosed.get()) {
+            throw Leases.closed();
+        }
+        return store;
+    }
+
+    /** Waits for a confirmation, for as long as the patience lasts. */
+    public void await(CompletableFuture<Void> confirmation) {
+        try {
+            confirmation.get(settings.patience().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
+        } catch (TimeoutException late) {
+            Throwable cause = diagnostics.writeFailure();
+            throw new StoreException(
+                    "the store has not confirmed the changes within " + settings.patience(),
+                    cause == null ? late : cause);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted before the store confirmed the changes", interruption);
+        }
+    }
+
+    public SpacesStats stats() {
+        List<LoadedSpace> loaded = cache.values();
+        return new SpacesStats(
+                loaded.size(),
+                cache.bytes(),
+                (int) loaded.stream()
+                        .filter(each -> !each.unconfirmed.isEmpty())
+                        .count(),
+                (int) loaded.stream().filter(LoadedSpace::isBehind).count(),
+                diagnostics.writeFailure() == null,
+                diagnostics.loads.sum(),
+                diagnostics.commits.sum(),
+                diagnostics.snapshots.sum(),
+                diagnostics.failures.get(),
+                diagnostics.fences.sum(),
+                diagnostics.losses.sum());
+    }
+
+
+    /** Refuses further calls of the application to the store. Returns false if closing has begun before. */
+    public boolean beginClosing() {
+        return !isClosed.getAndSet(true);
+    }
+
+    /** Waits until all changes are stored, and refuses further ones. */
+    public void storeAll() {
+        await(allConfirmed()); // while spaces can still be replaced, as after a failover
+        diagnostics.ignoreFailures(); // background work is refused from now on
+        cache.refuseUses();
+        cache.values().forEach(LoadedSpaces::expireLast);
+        await(allConfirmed());
+    }
+
+    /** Stops the writer, and fails the futures of the changes that are still unconfirmed. */
+    public void stop() {
+        writer.close();
+        cache.values().forEach(loaded -> loaded.end(Reason.CLOSED));
+    }
+
+    /* The cache refuses uses by now, so the space cannot be held. */
+    private static void expireLast(LoadedSpace loaded) {
+        try {
+            loaded.expire();
+        } catch (IllegalStateException unloadedMeanwhile) {
+            // Unloading has done the same.
+        }
+    }
+
+    /* Changes that were dropped earlier are reported to onLost only. */
+    private CompletableFuture<Void> allConfirmed() {
+        return CompletableFuture.allOf(cache.values().stream()
+                .filter(loaded -> !loaded.isStale() || loaded.awaitsSuccessor())
+                .map(LoadedSpace::confirmation)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+
+    private final class Loader implements Cache.Source<String, LoadedSpace> {
+
+        @Override
+        public LoadedSpace create(String space) {
+            return new LoadedSpace(space, settings, cache, threads, diagnostics, wiring, writer::request);
+        }
+
+        @Override
+        public void load(LoadedSpace loaded, @Nullable LoadedSpace before, Runnable admit) {
+            HeldLease held = leases.current(); // first, so that the read has all events of the identity
+            loaded.load(held, new LogRead(store, loaded.name(), 0), before, admit);
+            diagnostics.loads.increment();
+        }
+
+        @Override
+        public void replaced(LoadedSpace before, LoadedSpace after) {
+            wiring.replaced(after.name(), before.replica(), after.replica());
+        }
+
+        @Override
+        public RuntimeException full() {
+            Throwable cause = diagnostics.writeFailure();
+            return cause != null
+                    ? new StoreException("the memory is full of changes that the store has not confirmed", cause)
+                    : new IllegalStateException("the spaces that are in use or have listeners fill the "
+                            + settings.memory() + " bytes of memory: close listeners, or allow more with memory(...)");
+        }
+
+        @Override
+        public RuntimeException closed() {
+            return Leases.closed();
+        }
+    }
+
+}

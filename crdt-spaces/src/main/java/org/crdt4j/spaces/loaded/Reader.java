@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import java.util.concurrent.Executor;
+import org.crdt4j.spaces.threads.Jobs;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.store.Store;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.store.Store.Head;
+
+/** Keeps the loaded spaces up to date with the store, and replaces those that are stale. Thread-safe. */
+public final class Reader {
+
+    private static final int NAMES_OF_A_QUERY = 1_000;
+
+    private final Store store;
+    private final Cache<String, LoadedSpace> cache;
+    private final Writer writer;
+    private final Jobs jobs;
+
+    Reader(Store store, Cache<String, LoadedSpace> cache, Writer writer, Executor readers, Diagnostics diagnostics) {
+ this.store = store;
+ this.cache = cache;
+ this.writer = writer;
+        jobs = new Jobs(
+                readers,
+                this::refresh,
+                failure -> diagnostics.failed("changes of other processes cannot be read now", failure));
+    }
+
+    /** Refreshes a space soon, if it is loaded. */
+    public void request(String space) {
+        if (cache.contains(space)) {
+            jobs.request(space);
+        }
+    }
+
+    /** Takes the hint that a space has a new commit. A load that is under way may have missed it. */
+    public void hint(String space, long tag, long author) {
+        LoadedSpace loaded = cache.peek(space);
+        if (loaded == null
+                || loaded.isStale()
+                || (loaded.head().tag() != tag && loaded.lease().lease.identity() != author)) {
+            request(space);
+        }
+    }
+
+    /** Compares the heads of all loaded spaces, since hints may get lost. */
+    public void poll() {
+        List<LoadedSpace> all = cache.values();
+        for (int from = 0; from < all.size(); from += NAMES_OF_A_QUERY) {
+            Map<String, LoadedSpace> part = new HashMap<>();
+            all.subList(from, Math.min(all.size(), from + NAMES_OF_A_QUERY)).forEach(each -> part.put(each.name(), each));
+            store.heads(part.keySet()).forEach((space, head) -> {
+                LoadedSpace loaded = part.get(space);
+                if (loaded != null && (loaded.isStale() || !head.equals(loaded.head()))) {
+                    request(space);
+                }
+            });
+        }
+    }
+
+    /** Makes sure that the next use of a space sees a head of its log. */
+    public void reach(String space, Head head) {
+        LoadedSpace loaded = cache.peek(space);
+        if (loaded == null || !head.equals(loaded.head())) {
+            refresh(space);
+        }
+    }
+
+    /** Applies what the store has now, if the space is loaded. */
+    public void refresh(String space) {
+        boolean isDone = false;
+        while (!isDone) {
+            LoadedSpace loaded = cache.acquireIfLoaded(space);
+            if (loaded == null) {
+                return;
+            }
+            try {
+                isDone = refresh(loaded);
+            } finally {
+                cache.releaseUnused(loaded);
+            }
+        }
+    }
+
+    /* returns false if the loaded has to be replaced */
+    private boolean refresh(LoadedSpace loaded) {
+        Head known = loaded.head();
+        LogRead reading = new LogRead(store, loaded.name(), known.position());
+        if (loaded.isStale()) {
+            return false;
+        } else if (hasGoneBack(known, reading.head)) {
+            writer.distrust(loaded.lease());
+        } else if (reading.head.generation() != known.generation()) {
+            loaded.end(Reason.DELETED);
+            return false;
+        } else {
+            loaded.take(reading);
+            loaded.settle();
+        }
+        return true;
+    }
+
+    private static boolean hasGoneBack(Head known, Head now) {
+        if (now.generation() != known.generation()) {
+            return now.generation() < known.generation();
+        }
+        return now.position() < known.position()
+                || (now.position() == known.position() && known.tag() != 0 && now.tag() != known.tag());
+    }
+}

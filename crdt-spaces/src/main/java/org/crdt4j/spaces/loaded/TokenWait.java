@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import java.util.concurrent.Executor;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.replica.ReadToken;
+import org.crdt4j.replica.Subscription;
+
+/** A wait for a token. It keeps the space loaded, and goes on if its replica is replaced. Thread-safe. */
+final class TokenWait {
+
+    private final LoadedSpaces spaces;
+    private final Executor callbacks;
+    private final String space;
+    private final ReadToken token;
+    private final long nanos;
+    private final long start = System.nanoTime();
+    private final CompletableFuture<Boolean> seen = new CompletableFuture<>();
+
+    private TokenWait(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
+        this.spaces = spaces;
+ this.callbacks = callbacks;
+        this.space = space;
+        this.token = token;
+        this.nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+    }
+
+    static CompletableFuture<Boolean> begin(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
+        Subscription pin = spaces.cache.pin(space);
+        TokenWait wait = new TokenWait(spaces, callbacks, space, token, timeout);
+        var unused = wait.seen.whenComplete((result, failure) -> pin.close());
+        wait.ask();
+        return wait.seen;
+    }
+
+    private void ask() {
+        try {
+            spaces.use(space, this::ask);
+        } catch (RuntimeException failure) {
+            seen.completeExceptionally(failure);
+        }
+    }
+
+    private boolean ask(LoadedSpace loaded) {
+        Duration left = Duration.ofNanos(nanos - (System.nanoTime() - start));
+        CompletableFuture<Boolean> here = loaded.replica().awaitAsync(token, left);
+        if (!here.isDone()) {
+            spaces.reader.request(space); // the next poll may be a second away
+        }
+        var unusedCancel = seen.whenComplete((result, failure) -> here.cancel(false));
+        var unused = here.whenComplete((result, failure) -> {
+            if (failure == null) {
+                seen.complete(result);
+            } else if (!seen.isDone()) { // the replica was closed
+                callbacks.execute(this::ask);
+            }
+        });
+        return true;
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import java.util.concurrent.ScheduledExecutorService;
+import org.crdt4j.spaces.runtime.Settings;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** The work that open spaces do at intervals. Thread-safe. */
+public final class Upkeep {
+
+    /* With many loaded spaces a round takes long. The pause then grows, so that it takes a twentieth of a thread. */
+    private static final int PAUSE_FACTOR = 20;
+    private static final int ROUNDS_TO_A_THOROUGH_ONE = 10;
+
+    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SHORTEST_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Settings settings;
+    private final Cache<String, LoadedSpace> cache;
+    private final Reader reader;
+    private final ScheduledExecutorService timer;
+    private final Diagnostics diagnostics;
+
+    /* used by one round at a time */
+    private long rounds;
+
+    public Upkeep(Settings settings, LoadedSpaces spaces, ScheduledExecutorService timer, Diagnostics diagnostics) {
+ this.settings = settings;
+ cache = spaces.cache;
+ reader = spaces.reader;
+ this.timer = timer;
+ this.diagnostics = diagnostics;
+    }
+
+    public void start() {
+        long poll = settings.poll().toNanos();
+        long idle = settings.idle().toNanos();
+        repeat(poll, poll, "the store cannot be polled now", reader::poll);
+        long trim = Math.max(SHORTEST_NANOS, Math.min(LONGEST_NANOS, idle / 2));
+        repeat(trim, trim, "spaces cannot be unloaded now", cache::trim);
+        repeat(LONGEST_NANOS, LONGEST_NANOS, "the upkeep has failed", this::maintainAll);
+    }
+
+    /** Makes up for hints that were missed. A space that is loaded later has missed none. */
+    public void pollNow() {
+        if (!cache.values().isEmpty()) {
+            timer.execute(() -> attempt("the store cannot be polled now", reader::poll));
+        }
+    }
+
+    private void repeat(long delay, long interval, String problem, Runnable work) {
+        Runnable round = () -> {
+            long took = attempt(problem, work);
+            repeat(Math.max(interval, PAUSE_FACTOR * took), interval, problem, work);
+        };
+        Future<?> unused = timer.schedule(round, delay, TimeUnit.NANOSECONDS);
+    }
+
+    /* returns how long it took, unless it failed: that time was spent waiting */
+    private long attempt(String problem, Runnable work) {
+        long start = System.nanoTime();
+        try {
+            work.run();
+            return Math.min(LONGEST_NANOS, System.nanoTime() - start);
+        } catch (RuntimeException | Error failure) {
+            diagnostics.failed(problem, failure);
+            return 0;
+        }
+    }
+
+    private void maintainAll() {
+        boolean isThorough = ++rounds % ROUNDS_TO_A_THOROUGH_ONE == 0;
+        for (LoadedSpace loaded : cache.values()) {
+            if (!loaded.isStale()) { // replacing it needs the store
+                attempt("the upkeep of a space has failed", () -> maintain(loaded.name(), isThorough));
+            }
+        }
+    }
+
+    /* lets a replica do what a node would have it do */
+    private void maintain(String space, boolean isThorough) {
+        LoadedSpace loaded = cache.acquireIfLoaded(space);
+        if (loaded == null) {
+            return;
+        }
+        try {
+            loaded.expire();
+            if (isThorough) {
+                byte[] unused = loaded.replica().digest();
+                loaded.replica().trim();
+                loaded.measureIfGrown();
+            }
+            loaded.settle();
+        } finally {
+            cache.releaseUnused(loaded);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import org.crdt4j.spaces.LostChangesException;
+import java.util.Map;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.ReplicaObjects;
+/** What loaded spaces need from the packages above this one. The methods must be quick, and must not wait for another thread. */
+public interface Wiring {
+
+    /** Returns the builder for the replica of a space that is being loaded. */
+    ReplicaBuilder replica(String space);
+
+    /** Returns the identity under which this process writes a space, given the one that its lease has there. */
+    ReplicaId identity(String space, ReplicaId leased);
+
+    /** Returns the marks that are to be stored in the same commit as the changes of a space. */
+    Map<String, byte[]> marks(String space, int generation);
+
+    /** Reports that this process has changed a space. */
+    void edited(String space);
+
+    /** Reports that the log of a space is long enough for a snapshot. */
+    void snapshotIsDue(String space);
+
+    /** Reports that a space was loaded again in place of a stale copy, so that listeners can move. May be repeated. */
+    void replaced(String space, Replica before, Replica after);
+
+    /** Returns whether the calling thread holds the lock of a replica. */
+    boolean isLockedHere(Replica replica);
+
+    /** Creates the exception that reports lost changes. */
+    LostChangesException loss(String space, LostChangesException.Reason reason, ReplicaObjects copy);
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.log;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/** One read of a log, unpacked. Not thread-safe. */
+public final class LogRead {
+
+    /**
+     * The first entry that a replica did not take.
+     *
+     * @param after the position up to which all were taken
+     */
+    public record Refused(long after, String reason) {}
+
+    private record Part(long after, List<byte[]> messages) {}
+
+    public final Store.Head head;
+    public final boolean hasSnapshot;
+    public final int changes;
+    public long snapshotBytes;
+    public long changeBytes;
+
+    /** The time of the last change, or 0. */
+    public long lastMillis;
+
+    private final List<Part> parts = new ArrayList<>();
+
+    /**
+     * Reads what follows a position.
+     *
+     * @throws CorruptDataException if an entry cannot be unpacked
+     */
+    public LogRead(Store store, String space, long after) {
+        this(store.read(space, after), space, after);
+    }
+
+    public LogRead(Store.Log log, String space, long after) {
+        head = log.head();
+        changes = log.entries().size();
+        Store.Snapshot snapshot = log.snapshot();
+        hasSnapshot = snapshot != null;
+        long position = after;
+        if (snapshot != null) {
+            snapshotBytes = add(space, position, snapshot.data());
+            position = snapshot.position();
+        }
+        for (Store.Entry entry : log.entries()) {
+            changeBytes += add(space, position, entry.data());
+            position = entry.position();
+            lastMillis = entry.time().toEpochMilli();
+        }
+    }
+
+    private long add(String space, long after, byte[] data) {
+        try {
+            List<byte[]> messages = Entries.unpack(data);
+            parts.add(new Part(after, messages));
+            return Replay.size(messages);
+        } catch (CorruptDataException damaged) {
+            throw new CorruptDataException(
+                    "space '" + space + "' cannot be read after position " + after + ": " + damaged.getMessage(),
+                    damaged);
+        }
+    }
+
+    /** Applies all that a replica takes; returns null if that is everything. */
+    public @Nullable Refused applyTo(Replica replica) {
+        List<Part> left = new ArrayList<>(0);
+        for (Part part : parts) {
+            if (Replay.apply(replica, part.messages) != null) {
+                left.add(part);
+            }
+        }
+        Refused first = null;
+        for (Part part : left) { // it may have waited for a later one
+            String reason = Replay.apply(replica, part.messages);
+            if (reason != null && first == null) {
+                first = new Refused(part.after, reason);
+            }
+        }
+        return first;
+    }
+}

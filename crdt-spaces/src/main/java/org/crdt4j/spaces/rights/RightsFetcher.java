@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.rights;
+
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.log.Entries;
+import java.util.concurrent.Executor;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.threads.Jobs;
+import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicatedBoundedCounter;
+import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+
+/**
+ * Reaches the identities that have the rights of a bounded counter. A running process answers requests only while it has the space loaded, so
+ * it gets a signal to load it. An identity that no process holds is leased for one commit, which transfers its rights. Thread-safe.
+ */
+public final class RightsFetcher {
+
+    /** The first byte of a signal that asks a process to load a space. The identity of its lease follows. */
+    private static final byte LOAD = 1;
+
+    private static final int SIGNAL_BYTES = 1 + Long.BYTES;
+
+    private record Need(
+            String space, int generation, String counter, ReplicaId taker, Map<ReplicaId, BigInteger> rights) {
+
+        BigInteger of(ReplicaId identity) {
+            return rights.getOrDefault(identity, BigInteger.ZERO);
+        }
+    }
+
+    private final Settings settings;
+    private final Store store;
+    private final Leases leases;
+    private final LoadedSpaces spaces;
+    private final Diagnostics diagnostics;
+    private final Jobs loads;
+
+    public RightsFetcher(Settings settings, Store store, Leases leases, LoadedSpaces spaces, Executor readers, Diagnostics diagnostics) {
+this.settings = settings;
+this.store = store;
+this.leases = leases;
+this.spaces = spaces;
+this.diagnostics = diagnostics;
+        loads = new Jobs(
+                readers,
+                space -> spaces.use(space, loaded -> loaded.replica().digest()), // answers open requests
+                failure -> diagnostics.failed("a space cannot be loaded for a request of rights", failure));
+    }
+
+    public void signalled(String space, byte[] data) {
+        if (data.length == SIGNAL_BYTES
+                && data[0] == LOAD
+                && ByteBuffer.wrap(data).getLong(1) == leases.identity()) {
+            loads.request(space);
+        }
+    }
+
+    /** Prepares a round of requests. Does nothing if this process has enough rights. */
+    public void call(String space, String counter, long amount) {
+        BigInteger wanted = BigInteger.valueOf(amount);
+        if (hasEnough(space, counter, wanted)) {
+            return;
+        }
+        try {
+            spaces.reader.refresh(space); // rights may have been added a moment ago
+            need(space, counter, wanted).ifPresent(need -> gather(need, wanted.subtract(need.of(need.taker))));
+        } catch (StoreException unreachable) { // the request runs out of time, as in a partition
+            diagnostics.failed("rights cannot be fetched now", unreachable);
+        }
+    }
+
+    private boolean hasEnough(String space, String counter, BigInteger wanted) {
+        return spaces.use(space,
+                                loaded ->
+                                        loaded.replica().boundedCounter(counter).ownRights())
+                        .compareTo(wanted)
+                >= 0;
+    }
+
+    /* empty if all together have too few */
+    private Optional<Need> need(String space, String counter, BigInteger wanted) {
+        return spaces.use(space, loaded -> {
+            Map<ReplicaId, BigInteger> rights =
+                    loaded.replica().boundedCounter(counter).rights();
+            BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+            return all.compareTo(wanted) < 0
+                    ? Optional.<Need>empty()
+                    : Optional.of(new Need(space, loaded.generation(), counter, loaded.replica().id(), rights));
+        });
+    }
+
+    private void gather(Need need, BigInteger lackingAtFirst) {
+        BigInteger lacking = lackingAtFirst;
+        for (long leased : store.identities()) {
+            ReplicaId giver = HeldLease.identity(leased, need.space, need.generation);
+            if (lacking.signum() <= 0
+                    || giver.equals(need.taker)
+                    || need.of(giver).signum() <= 0) {
+                continue;
+            }
+            Optional<Store.Lease> idle = store.lease(leased, settings.lease());
+            if (idle.isPresent()) {
+                lacking = lacking.subtract(transfer(idle.get(), giver, need, lacking));
+            } else {
+                store.signal(
+                        need.space,
+                        ByteBuffer.allocate(SIGNAL_BYTES)
+                                .put(LOAD)
+                                .putLong(leased)
+                                .array());
+            }
+        }
+        if (!lacking.equals(lackingAtFirst)) {
+            spaces.reader.refresh(need.space);
+        }
+    }
+
+    /* returns how many rights were transferred */
+    private BigInteger transfer(Store.Lease lease, ReplicaId giver, Need need, BigInteger lacking) {
+        try (Replica copy = settings.replica(need.space).open()) {
+            LogRead whole = new LogRead(store, need.space, 0);
+            List<byte[]> events = new ArrayList<>();
+            copy.onPush(events::add);
+            if (whole.head.generation() != need.generation
+                    || whole.applyTo(copy) != null
+                    || !copy.succession()
+                            .resume(giver, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE))) {
+                return BigInteger.ZERO;
+            }
+            ReplicatedBoundedCounter counter = copy.boundedCounter(need.counter);
+            BigInteger given = counter.ownRights().min(lacking);
+            if (given.signum() <= 0) {
+                return BigInteger.ZERO;
+            }
+            counter.transfer(given.longValueExact(), need.taker);
+            Store.Change change = new Store.Change(settings.name(), Entries.pack(events));
+            lease.append(List.of(new Store.Append(need.space, need.generation, List.of(change))));
+            return given;
+        } catch (FencedException taken) {
+            return BigInteger.ZERO;
+        } finally {
+            Leases.release(lease);
+        }
+    }
+}

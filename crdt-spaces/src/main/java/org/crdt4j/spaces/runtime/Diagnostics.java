@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.runtime;
+
+import org.crdt4j.spaces.LostChangesException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Counts and logs what happens to open spaces, and tells the application of lost changes. Thread-safe. */
+public final class Diagnostics {
+
+    public static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
+
+    public final LongAdder loads = new LongAdder();
+    public final LongAdder commits = new LongAdder();
+    public final LongAdder snapshots = new LongAdder();
+    public final LongAdder fences = new LongAdder();
+    public final LongAdder losses = new LongAdder();
+    public final AtomicLong failures = new AtomicLong();
+    private final AtomicLong refusals = new AtomicLong();
+    private final AtomicLong failuresInARow = new AtomicLong();
+    private final Consumer<? super LostChangesException> onLost;
+    private final Executor callbacks;
+
+    /* why the last commit or renewal failed */
+    private volatile @Nullable Throwable writeFailure;
+    private volatile boolean isClosing;
+    private volatile boolean isClosed;
+
+    public Diagnostics(Consumer<? super LostChangesException> onLost, Executor callbacks) {
+        this.onLost = onLost;
+        this.callbacks = callbacks;
+    }
+
+    public void committed(boolean hasChanges) {
+        if (hasChanges) {
+            commits.increment();
+        }
+        if (writeFailure != null) {
+            writeFailure = null;
+            failuresInARow.set(0);
+        }
+    }
+
+    public void commitFailed(Throwable failure) {
+        writeFailure = failure;
+        failed("changes cannot be stored now", failure);
+    }
+
+    public @Nullable Throwable writeFailure() {
+        return writeFailure;
+    }
+
+    /** Logs ever more rarely. */
+    public void failed(String problem, Throwable failure) {
+        if (!isClosing) {
+            failures.incrementAndGet();
+            long count = failuresInARow.incrementAndGet();
+            if (Long.bitCount(count) == 1) {
+                try {
+                    LOGGER.log(Level.WARNING, problem + "; it is tried again (failure " + count + ")", failure);
+                } catch (RuntimeException
+                        | Error unlogged) { // as when the heap is full; it is counted, and the caller must go on
+                    failuresInARow.set(0);
+                }
+            }
+        }
+    }
+
+    public void refused(String space, String reason) {
+        if (Long.bitCount(refusals.incrementAndGet()) == 1) {
+            LOGGER.log(Level.WARNING, "a change of space ''{0}'' cannot be taken yet: {1}", space, reason);
+        }
+    }
+
+    public void fenced(String reason) {
+        fences.increment();
+        if (!isClosed) {
+            LOGGER.log(Level.WARNING, "this process continues under another identity: {0}", reason);
+        }
+    }
+
+    /** After closing, the caller's thread tells the application, since the process may be about to end. */
+    public void lost(LostChangesException loss) {
+        losses.increment();
+        Runnable call = () -> {
+            try {
+                onLost.accept(loss);
+            } catch (RuntimeException failure) {
+                LOGGER.log(Level.ERROR, "onLost has failed for: " + loss.getMessage(), failure);
+            }
+        };
+        if (isClosed) {
+            call.run();
+        } else {
+            callbacks.execute(call);
+        }
+    }
+
+    public void ignoreFailures() {
+        isClosing = true;
+    }
+
+    public void close() {
+        isClosing = true;
+        isClosed = true;
+    }
+}

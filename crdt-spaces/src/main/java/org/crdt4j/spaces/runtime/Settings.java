@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.runtime;
+
+import org.crdt4j.spaces.LostChangesException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.Storage;
+import org.jspecify.annotations.Nullable;
+
+/** The options of open spaces. */
+public record Settings(
+        String name,
+        boolean isClient,
+        long memory,
+        Duration idle,
+        Duration lease,
+        Duration poll,
+        Duration patience,
+        Consumer<? super LostChangesException> onLost,
+        @Nullable Duration history,
+        Codec codec,
+        List<Consumer<ReplicaBuilder>> configurations) {
+
+    /* by default, each replica would create a generator */
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
+    public ReplicaBuilder replica(String space) {
+        return replica(space, 0); // other processes read the recent events from the log
+    }
+
+    public ReplicaBuilder replica(String space, int recentEventBytes) {
+        ReplicaBuilder builder =
+                Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
+        builder.recentEventBytes(recentEventBytes);
+        configurations.forEach(each -> each.accept(builder));
+        return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));
+    }
+}

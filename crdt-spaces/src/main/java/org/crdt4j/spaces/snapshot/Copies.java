@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.snapshot;
+
+import java.util.ArrayList;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.List;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.causality.VersionVector;
+/** Builds short-lived replicas from what a store has, for snapshots, exports and the history. Thread-safe. */
+public final class Copies {
+
+    private final Settings settings;
+
+    public Copies(Settings settings) {
+        this.settings = settings;
+    }
+
+    /** Returns a new replica with the content of a whole log. */
+    public Replica replicaOf(String space, LogRead whole) {
+        Replica copy = settings.replica(space).open();
+        fill(copy, space, whole);
+        return copy;
+    }
+
+    /** Returns the state after a log, without compacting it. */
+    public List<byte[]> stateOf(String space, LogRead whole) {
+        return stateOf(space, whole, copy -> {});
+    }
+
+    /* The log is deleted afterwards, so the state is read back first. */
+    List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
+        List<byte[]> state = new ArrayList<>();
+        VersionVector version;
+        /* The copy lives for a moment only, so it could never wait out a retention. A client has to tell its server of removals. */
+        Duration retention = settings.isClient() ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
+        try (Replica copy = settings.replica(space).retention(retention).open()) {
+            fill(copy, space, whole);
+            compaction.accept(copy);
+            byte[] unused = copy.digest(); // drops the empty objects
+            version = copy.version();
+            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        }
+        try (Replica check = settings.replica(space).open()) {
+            String problem = Replay.apply(check, state);
+            if (problem != null || !check.version().covers(version)) {
+                throw new IllegalStateException("the state of space '" + space + "' cannot be encoded whole"
+                        + (problem == null ? "" : ": " + problem));
+            }
+        }
+        return state;
+    }
+
+    /** Applies a whole log to a new replica. */
+    private static void fill(Replica copy, String space, LogRead whole) {
+        LogRead.Refused refused = whole.applyTo(copy);
+        if (refused != null) {
+            throw new IllegalStateException("space '" + space + "' has an entry after position " + refused.after()
+                    + " that is refused here: " + refused.reason());
+        }
+    }
+
+}

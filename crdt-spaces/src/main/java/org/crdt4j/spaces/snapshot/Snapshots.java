@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.snapshot;
+
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.log.Entries;
+import java.util.concurrent.Executor;
+import org.crdt4j.spaces.threads.Jobs;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.log.LogTail;
+import org.crdt4j.spaces.runtime.Settings;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Stability;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.store.Store;
+
+/**
+ * Replaces long logs by snapshots. They are made from the store alone, so any process can make them, and they have exactly the changes up to
+ * their position. Thread-safe.
+ */
+public final class Snapshots {
+
+    private final Settings settings;
+    private final Store store;
+    private final LoadedSpaces spaces;
+    private final Copies copies;
+    private final Archive archive;
+    private final Diagnostics diagnostics;
+    private final Jobs jobs;
+
+    public Snapshots(Settings settings, Store store, LoadedSpaces spaces, Archive archive, Executor executor, Diagnostics diagnostics) {
+this.settings = settings;
+this.store = store;
+this.spaces = spaces;
+copies = new Copies(settings);
+this.archive = archive;
+this.diagnostics = diagnostics;
+        jobs = new Jobs(
+                executor,
+                this::make,
+                failure -> diagnostics.failed("a snapshot cannot be made now", failure));
+    }
+
+    public void request(String space) {
+        jobs.request(space);
+    }
+
+    private void make(String space) {
+        LoadedSpace loaded = spaces.cache.peek(space);
+        long tail = loaded == null ? 0 : loaded.tail();
+        Milestones milestones = new Milestones(store, space);
+        LogRead whole = new LogRead(store, space, 0);
+        long bytes = whole.snapshotBytes;
+        if (LogTail.isWorthASnapshot(whole)) {
+            List<byte[]> state = copies.stateOf(space, whole, copy -> {
+                if (!settings.isClient()) { // the log of a device says nothing about what others have seen
+                    compact(copy, milestones.stability(whole));
+                    milestones.add(whole, copy.version());
+                }
+            });
+            if (archive.snapshot(store, space, whole.head, Entries.pack(state))) {
+                diagnostics.snapshots.increment();
+            }
+            bytes = Replay.size(state);
+        }
+        if (loaded != null) {
+            loaded.snapshotMade(tail, bytes);
+            compactLoaded(space, whole.head, milestones.stability(whole));
+        }
+    }
+
+    /* a space that stays loaded never reads the snapshot */
+    private void compactLoaded(String space, Store.Head read, Stability stability) {
+        if (stability.seenByActive().isEmpty()) {
+            return;
+        }
+        spaces.reader.refresh(space);
+        LoadedSpace loaded = spaces.cache.acquireIfLoaded(space);
+        if (loaded == null) {
+            return;
+        }
+        try {
+            Store.Head reached = loaded.head();
+            if (reached.generation() == read.generation() && reached.position() >= read.position()) {
+                compact(loaded.replica(), stability);
+            }
+        } finally {
+            spaces.cache.releaseUnused(loaded);
+        }
+    }
+
+    /* texts and counters drop in the second pass what they have found in the first */
+    private static void compact(Replica replica, Stability stability) {
+        if (!stability.seenByActive().isEmpty() && replica.version().covers(stability.seenByActive())) {
+            replica.compact(stability);
+            replica.compact(stability);
+        }
+    }
+
+    public boolean isIdle() {
+        return jobs.isIdle();
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.snapshot;
+
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Refusal;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
+
+/** Exports and imports a space. Both go through a replica of their own, so that nothing unconfirmed leaves and nothing is half imported. */
+public final class Transfer {
+
+    private Transfer() {}
+
+    public static void export(Settings settings, LoadedSpaces spaces, String space, Path file) {
+        try (Replica copy = new Copies(settings).replicaOf(space, new LogRead(spaces.openStore(), space, 0))) {
+            copy.exportTo(file);
+        }
+    }
+
+    public static void merge(Settings settings, LoadedSpaces spaces, String space, Path file) {
+        List<byte[]> state = new ArrayList<>();
+        VersionVector version;
+        try (Replica copy = settings.replica(space).open()) {
+            List<Refusal> refusals = copy.importFrom(file);
+            if (!refusals.isEmpty()) {
+                throw refusals.get(0).reason();
+            }
+            version = copy.version();
+            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+        }
+        spaces.await(spaces.use(space, loaded -> {
+            checkNotAhead(loaded, version, file);
+            VersionVector before = loaded.replica().version();
+            ReplicaLog log = ReplicaLog.of(loaded.replica());
+            loaded.merge(state, log::importOne);
+            log.imported(before);
+            return loaded.confirmation();
+        }));
+    }
+
+    private static void checkNotAhead(LoadedSpace loaded, VersionVector imported, Path file) {
+        ReplicaId own = loaded.replica().id();
+        if (imported.get(own) > loaded.replica().version().get(own)) {
+            throw new IllegalStateException(file + " has changes of this process that the store lacks:"
+                    + " if the database was restored, reset its identities first");
+        }
+    }
+}

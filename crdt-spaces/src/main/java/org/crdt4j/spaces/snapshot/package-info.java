@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Whole states of a space. {@code Snapshots} replaces long logs and compacts what {@code Milestones} allows, and {@code Transfer} exports and
+ * imports. Both work on the short-lived replicas of {@code Copies}.
+ */
+@NullMarked
+package org.crdt4j.spaces.snapshot;
+
+import org.jspecify.annotations.NullMarked;
