@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public enum ReleasedVersion {
     V0_1_0,
-    V0_2_0;
+    V0_2_0,
+    V0_3_0;
 
     /* Loading the library takes longer than most tests, so programs with the same interface share its classes. */
     private static final Map<List<?>, Loader> LOADERS = new ConcurrentHashMap<>();

@@ -12,7 +12,10 @@ import org.crdt4j.replica.Replica;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A release takes a provisional retirement for a final one. It refuses the pushes of a member that returns, and gets its changes in answers. */
+/**
+ * A release before 0.3.0 takes a provisional retirement for a final one. It refuses the pushes of a member that returns, and gets its changes
+ * in answers.
+ */
 final class AbsenceBesideAReleaseTest {
 
     private static void send(byte[] message, Replica today, AnyReplica old) {
@@ -46,7 +49,11 @@ final class AbsenceBesideAReleaseTest {
         talk(pod, old); // it learns of its retirement through the release
         pod.counter("sold").increment(100);
         pod.counter("sold").increment(1_000);
-        assertThrows(RuntimeException.class, () -> old.receive(pushes.get(0)));
+        if (release.isAtLeast(ReleasedVersion.V0_3_0)) {
+            old.receive(pushes.get(0));
+        } else {
+            assertThrows(RuntimeException.class, () -> old.receive(pushes.get(0)));
+        }
         talk(pod, old);
         talk(keeper, old);
         assertEquals("1111", old.counter("sold"));

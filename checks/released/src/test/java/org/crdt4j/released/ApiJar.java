@@ -112,7 +112,7 @@ final class ApiJar {
         return writer.toByteArray();
     }
 
-    private static byte[] zip(Map<String, byte[]> classes) throws IOException {
+    static byte[] zip(Map<String, byte[]> classes) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> type : classes.entrySet()) {

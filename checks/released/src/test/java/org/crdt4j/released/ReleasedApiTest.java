@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Programs that were written against a released version compile and run with this one, and nothing becomes public by accident.
  *
  * <p>{@code api/VERSION} has the API of each release, and {@code api/MODULE.txt} lists today's. {@code -Dapi=record} rewrites the lists, and
- * {@code -Dapi=VERSION} saves today's API as that of a new release.
+ * {@code -Dapi=VERSION} saves today's API as that of a new release. Neither records what is {@code @InternalApi}. The saved APIs
+ * up to 0.3.0 include their internals, which therefore stay.
  */
 final class ReleasedApiTest {
     private static final Path API = Path.of("api");
@@ -51,7 +52,7 @@ final class ReleasedApiTest {
         }
         if (COMMAND.matches("\\d+\\.\\d+\\.\\d+")) {
             Path release = Files.createDirectories(API.resolve(COMMAND));
-            Files.write(release.resolve(module.name() + ".jar"), today, StandardOpenOption.CREATE_NEW);
+            Files.write(release.resolve(module.name() + ".jar"), PromisedApi.of(today), StandardOpenOption.CREATE_NEW);
         }
     }
 
@@ -59,7 +60,7 @@ final class ReleasedApiTest {
     @MethodSource("modules")
     void todaysApi_isRecorded(PublishedModule module) throws Exception {
         Path file = API.resolve(module.name() + ".txt");
-        List<String> today = ApiListing.of(module.api());
+        List<String> today = ApiListing.of(PromisedApi.of(module.api()));
         if (COMMAND.equals("record")) {
             Files.writeString(file, String.join("\n", today) + "\n");
         }
