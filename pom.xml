@@ -387,6 +387,7 @@
             <argLine>${tests.jvm} @{coverage.argLine} -Dkryo.unsafe=false</argLine>
             <systemPropertyVariables>
               <crdt4j.scale>${crdt4j.scale}</crdt4j.scale>
+              <crdt4j.checkLocks>true</crdt4j.checkLocks>
             </systemPropertyVariables>
             <!-- Test classes run in several processes, each class in one. -->
             <forkCount>${tests.processes}</forkCount>

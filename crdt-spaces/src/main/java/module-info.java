@@ -17,6 +17,10 @@ module org.crdt4j.spaces {
     exports org.crdt4j.spaces.sync;
     exports org.crdt4j.spaces.cache to
             org.crdt4j.kafka;
+    exports org.crdt4j.spaces.threads to
+            org.crdt4j.kafka,
+            org.crdt4j.server,
+            org.crdt4j.yjs;
     exports org.crdt4j.spaces.socket.link to
             org.crdt4j.server;
 }

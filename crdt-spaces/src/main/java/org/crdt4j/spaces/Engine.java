@@ -70,7 +70,7 @@ final class Engine {
         this.store = store;
         this.threads = threads;
         leases = new Leases(store, settings.lease());
-        diagnostics = new Diagnostics(settings.onLost(), threads.listeners);
+        diagnostics = new Diagnostics(settings.onLost(), threads.callbacks);
         spaces = new LoadedSpaces(settings, store, leases, threads, diagnostics, new Wires());
         host = new SpaceHost(settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
@@ -82,7 +82,7 @@ final class Engine {
             client = null;
         } else {
             device = new Device(store, server.network.clock());
-            client = new Client(host, device, server.network, server.tokens, threads.client, threads.receipts);
+            client = new Client(host, device, server.network, server.tokens, threads.client, threads.callbacks);
         }
     }
 

@@ -101,7 +101,7 @@ final class HouseRulesTest {
     @ArchTest
     static final ArchRule fewClassesCreateThreads = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(Threads|Links)(\\$.*)?")
+            .haveNameNotMatching(".*\\.(Threads|Workers|Links)(\\$.*)?")
             .should()
             .accessTargetWhere(Impurity.threadCreation());
 

@@ -14,7 +14,7 @@ public final class Confirmations {
 
     private record Waiter(long number, CompletableFuture<Void> future) {}
 
-    private final Executor receipts;
+    private final Executor callbacks;
     private List<Waiter> waiting = List.of();
     private int pruneAt = LEAST_TO_PRUNE;
     private long confirmed;
@@ -24,11 +24,11 @@ public final class Confirmations {
      * Creates an instance.
      *
      * @param confirmed the number up to which the log has the changes
-     * @param receipts completes the futures, since that runs code of the application
+     * @param callbacks completes the futures, since that runs code of the application
      */
-    public Confirmations(long confirmed, Executor receipts) {
+    public Confirmations(long confirmed, Executor callbacks) {
         this.confirmed = confirmed;
-        this.receipts = receipts;
+        this.callbacks = callbacks;
     }
 
     /** Returns the number up to which the log has the changes. */
@@ -70,7 +70,7 @@ public final class Confirmations {
         }
         for (Waiter each : before) {
             if (each.number <= number) {
-                receipts.execute(() -> each.future.complete(null));
+                callbacks.execute(() -> each.future.complete(null));
             }
         }
     }
@@ -86,6 +86,6 @@ public final class Confirmations {
             lost = waiting;
             waiting = List.of();
         }
-        lost.forEach(each -> receipts.execute(() -> each.future.completeExceptionally(reason)));
+        lost.forEach(each -> callbacks.execute(() -> each.future.completeExceptionally(reason)));
     }
 }

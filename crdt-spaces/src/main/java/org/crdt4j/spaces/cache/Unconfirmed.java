@@ -74,12 +74,12 @@ public final class Unconfirmed {
      * Creates an instance; {@link #take} has to get the replica's local events.
      *
      * @param changed called without a lock when there is a new change
-     * @param receipts completes the futures
+     * @param callbacks completes the futures
      */
-    public Unconfirmed(Replica replica, Runnable changed, Executor receipts) {
+    public Unconfirmed(Replica replica, Runnable changed, Executor callbacks) {
         this.replica = replica;
         this.changed = changed;
-        this.confirmations = new Confirmations(0, receipts);
+        this.confirmations = new Confirmations(0, callbacks);
     }
 
     /** Records up to which event the log has those of an identity, before the replica resumes it. */

@@ -91,8 +91,8 @@ public final class LoadedSpace extends Cached {
         this.diagnostics = diagnostics;
         this.wiring = wiring;
         replica = wiring.replica(name).open();
-        replica.listenerCalls().forPeersBy(threads.listeners);
-        unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), threads.receipts);
+        replica.listenerCalls().forPeersBy(threads.callbacks);
+        unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), threads.callbacks);
     }
 
     /** Whether the calling thread is inside an update or a query of the replica. */

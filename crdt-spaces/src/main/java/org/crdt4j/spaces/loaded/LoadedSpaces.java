@@ -74,7 +74,7 @@ public final class LoadedSpaces {
 
     /** Returns a future that says whether a space has got the changes of a token in time. */
     public CompletableFuture<Boolean> awaitToken(String space, ReadToken token, Duration timeout) {
-        return TokenWait.begin(this, threads.receipts, space, token, timeout);
+        return TokenWait.begin(this, threads.callbacks, space, token, timeout);
     }
 
     /** Returns the store, for a call of the application. */

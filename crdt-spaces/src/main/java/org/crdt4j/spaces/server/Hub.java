@@ -115,7 +115,7 @@ public final class Hub implements SocketEndpoint {
         sessions.forEach(session -> session.tick(now));
         rooms.tick(now);
         if (now >= pollAt && !watchers.isEmpty() && isPolling.compareAndSet(false, true)) {
-            spaces.threads().sessions.execute(this::poll);
+            spaces.threads().connections.execute(this::poll);
         }
     }
 

@@ -211,7 +211,7 @@ final class Session implements SocketSession {
 
     private void wake() {
         if (wakes.getAndIncrement() == 0) {
-            hub.spaces.threads().sessions.execute(this::work);
+            hub.spaces.threads().connections.execute(this::work);
         }
     }
 
@@ -219,7 +219,7 @@ final class Session implements SocketSession {
         int seen = wakes.get();
         guarded(this::serve);
         if (wakes.addAndGet(-seen) > 0) {
-            hub.spaces.threads().sessions.execute(this::work);
+            hub.spaces.threads().connections.execute(this::work);
         }
     }
 

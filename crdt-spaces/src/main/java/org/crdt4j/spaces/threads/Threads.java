@@ -5,41 +5,46 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** The threads of open spaces. Code of the application runs only in those for listeners and receipts, so it cannot hold up the store. */
+/** The threads of open spaces. */
 public final class Threads {
 
     private static final int READERS = 4;
-    private static final int SESSIONS = 8;
+
+    /* as many as a web server has for requests, since they may wait for the store */
+    private static final int CONNECTIONS = 200;
 
     /* so that upkeep which waits for the lock of a space does not hold up polling and unloading */
     private static final int TIMERS = 2;
 
     private static final long LONGEST_FINISH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final String name;
-    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    /** Runs listeners, completes the futures of the application and asks for tokens. A task that blocks here delays no other. */
+    public final Executor callbacks;
 
-    private final List<ExecutorService> pools = new ArrayList<>();
-    private final ExecutorService snapshotPool;
-    public final Executor listeners;
-    public final Executor receipts;
-    public final Executor readers;
-    public final Executor snapshots;
-    public final Executor sessions;
+    /** Runs the queues of the sessions of a server. */
+    public final Executor connections;
+
+    /** The queue of a client. */
     public final Executor client;
-    public final ScheduledThreadPoolExecutor timer =
-            new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
+
+    /** Reads the store in the background. It drops tasks after {@link #close}. */
+    public final Executor readers;
+
+    /** Writes snapshots. It drops tasks after {@link #close}. */
+    public final Executor snapshots;
+
+    public final ScheduledThreadPoolExecutor timer;
+
+    private final String prefix;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final List<Workers> pools = new ArrayList<>();
+    private final Workers snapshotPool;
 
     /**
      * Creates the pools. Their threads start with their first tasks.
@@ -47,46 +52,29 @@ public final class Threads {
      * @param choice returns the executor for a role, given its pool; a simulation has its own
      */
     public Threads(String name, BiFunction<String, Executor, Executor> choice) {
-        this.name = name;
-        listeners = choice.apply("listeners", callbacks("listeners"));
-        receipts = choice.apply("receipts", callbacks("receipts"));
-        readers = choice.apply("reader", workers("reader", READERS));
-        snapshotPool = workers("snapshots", 1);
-        snapshots = choice.apply("snapshots", snapshotPool);
-        sessions = choice.apply("sessions", workers("sessions", SESSIONS));
-        client = choice.apply("client", workers("client", 1));
+        prefix = "crdt4j-spaces-" + name + "-";
+        timer = new ScheduledThreadPoolExecutor(TIMERS, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        callbacks = choice.apply("callbacks", pool("callbacks", Integer.MAX_VALUE));
+        connections = choice.apply("connections", pool("connections", CONNECTIONS));
+        client = choice.apply("client", SerialQueue.on(connections));
+        readers = choice.apply("reader", untilClosed(pool("reader", READERS)));
+        snapshotPool = pool("snapshots", 1);
+        snapshots = choice.apply("snapshots", untilClosed(snapshotPool));
     }
 
-    private static void execute(ForkJoinPool pool, Runnable task) {
-        try {
-            pool.execute(task);
-        } catch (RejectedExecutionException closed) {
-            ForkJoinPool.commonPool().execute(task);
-        }
-    }
-
-    /* Such a pool adds a thread while another waits for a future, so a callback may wait for a confirmation. */
-    private Executor callbacks(String role) {
-        int threads = Math.max(4, Runtime.getRuntime().availableProcessors());
-        ForkJoinPool pool =
-                new ForkJoinPool(threads, owner -> named(new ForkJoinWorkerThread(owner) {}, role), null, true);
-        pools.add(pool);
-        return task -> execute(pool, task);
-    }
-
-    private ExecutorService workers(String role, int most) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                most,
-                most,
-                1,
-                TimeUnit.MINUTES,
-                new LinkedBlockingQueue<>(),
-                daemons(role),
-                new ThreadPoolExecutor.DiscardPolicy());
-        pool.allowCoreThreadTimeOut(true);
+    private Workers pool(String role, int limit) {
+        Workers pool = new Workers(prefix + role, limit);
         pools.add(pool);
         return pool;
+    }
+
+    private Executor untilClosed(Workers pool) {
+        return task -> {
+            if (!timer.isShutdown()) {
+                pool.execute(task);
+            }
+        };
     }
 
     public void start(String role, Runnable task) {
@@ -94,30 +82,23 @@ public final class Threads {
     }
 
     private ThreadFactory daemons(String role) {
-        return task -> named(new Thread(task), role);
-    }
-
-    private <T extends Thread> T named(T thread, String role) {
-        thread.setName("crdt4j-spaces-" + name + "-" + role);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(loader);
-        return thread;
+        return task -> {
+            Thread thread = new Thread(task, prefix + role);
+            thread.setDaemon(true);
+            thread.setContextClassLoader(loader);
+            return thread;
+        };
     }
 
     /** Waits briefly for the snapshots that are due. Otherwise a log that only short-lived processes write would grow forever. */
     public void finishSnapshots(Duration patience) {
-        snapshotPool.shutdown();
-        try {
-            boolean unused = snapshotPool.awaitTermination(
-                    Math.min(LONGEST_FINISH_NANOS, patience.toNanos()), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
-        }
+        snapshotPool.close();
+        snapshotPool.awaitEnd(Math.min(LONGEST_FINISH_NANOS, patience.toNanos()));
     }
 
     /** Lets the threads end. None is interrupted, since that would break a connection of the application's pool. */
     public void close() {
         timer.shutdown();
-        pools.forEach(ExecutorService::shutdown);
+        pools.forEach(Workers::close);
     }
 }

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.threads;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class WorkersTest {
+
+    @Test
+    void tasksInTheApplicationDoNotCount_andTheLimitHoldsWhenTheyReturn() throws Exception {
+        Workers workers = new Workers("test", 2);
+        CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+        CountDownLatch blocked = new CountDownLatch(50);
+        AtomicInteger running = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        AtomicInteger finished = new AtomicInteger();
+        for (int task = 0; task < 50; task++) {
+            workers.execute(() -> {
+                ApplicationCode.run(() -> {
+                    blocked.countDown();
+                    mayReturn.join();
+                });
+                most.accumulateAndGet(running.incrementAndGet(), Math::max);
+                Thread.yield();
+                running.decrementAndGet();
+                finished.incrementAndGet();
+            });
+        }
+        assertTrue(blocked.await(2, TimeUnit.MINUTES));
+        CompletableFuture.runAsync(() -> {}, workers).get(2, TimeUnit.MINUTES);
+
+        mayReturn.complete(null);
+        workers.close();
+        workers.awaitEnd(TimeUnit.MINUTES.toNanos(2));
+        assertEquals(50, finished.get());
+        assertTrue(most.get() <= 2, most + " tasks ran at once");
+    }
+
+    @Test
+    void aClosedPoolStillRunsTasks() throws Exception {
+        Workers workers = Workers.unlimited("test");
+        workers.close();
+        assertEquals(
+                "test",
+                CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), workers)
+                        .get(2, TimeUnit.MINUTES));
+    }
+
+    @Test
+    void aWrongOrderOfLocksAndACallOfTheApplicationUnderALockFail() {
+        RankedLock outer = new RankedLock(Rank.PRESENCE);
+        RankedLock inner = new RankedLock(Rank.LEAF);
+        inner.lock();
+        try {
+            assertThrows(AssertionError.class, outer::lock);
+            assertThrows(AssertionError.class, new RankedLock(Rank.LEAF)::lock);
+            assertThrows(AssertionError.class, () -> ApplicationCode.run(() -> {}));
+        } finally {
+            inner.unlock();
+        }
+        outer.lock();
+        inner.lock();
+        inner.unlock();
+        outer.unlock();
+        assertEquals(1, ApplicationCode.call(() -> 1));
+    }
+}
