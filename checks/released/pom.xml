@@ -87,6 +87,16 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <version>${japicmp.version}</version>
@@ -138,6 +148,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../crdt-core/src/test-support/java</source>
+                <source>${project.basedir}/../../integrations/crdt-jdbc/src/test-support/java</source>
               </sources>
             </configuration>
           </execution>

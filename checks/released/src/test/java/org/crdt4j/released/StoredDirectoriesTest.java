@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.crdt4j.replica.Replica;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -37,7 +37,9 @@ final class StoredDirectoriesTest {
     @ValueSource(
             strings = {
                 "0.1.0-first", "0.1.0-clean", "0.1.0-crashed", "0.1.0-generations", "0.1.0-killed", "0.1.0-torn",
-                "0.2.0-clean", "0.2.0-crashed", "0.2.0-generations", "0.2.0-killed", "0.2.0-torn", "0.2.0-pieces"
+                "0.2.0-clean", "0.2.0-crashed", "0.2.0-generations", "0.2.0-killed", "0.2.0-torn", "0.2.0-pieces",
+                "0.3.0-clean", "0.3.0-crashed", "0.3.0-generations", "0.3.0-killed", "0.3.0-torn", "0.3.0-pieces",
+                "0.3.0-compacted"
             })
     void storedByARelease_opensWithEqualValues(String name) throws IOException {
         unzip(name + ".zip");
@@ -49,16 +51,17 @@ final class StoredDirectoriesTest {
         }
     }
 
-    @Test
-    void exportedByARelease_isImportedWithEqualValues() throws IOException {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+    void exportedByARelease_isImportedWithEqualValues(ReleasedVersion release) throws IOException {
         Path file = directory.resolve("export");
-        try (InputStream export = resource("0.2.0-export.bin")) {
+        try (InputStream export = resource(release + "-export.bin")) {
             Files.copy(export, file);
         }
         try (Replica replica = program.replica("importer", "").open()) {
             program.values(replica); // opening an object makes its type known
             assertEquals(List.of(), replica.importFrom(file));
-            assertValues("0.2.0-clean.txt", replica, "imported");
+            assertValues(release + "-clean.txt", replica, "imported");
         }
     }
 

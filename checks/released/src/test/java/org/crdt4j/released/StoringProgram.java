@@ -22,7 +22,7 @@ import org.crdt4j.replica.ReplicaBuilder;
 /**
  * Wrote the directories and exports in the test resources, with the classes of a released version: {@code java -cp <released jars>:<test
  * classes>:<kryo5, hash4j> org.crdt4j.released.StoringProgram KIND DIRECTORY [WORKLOAD...]}. With {@code read} it prints the values that the
- * released version reads from a directory. 0.1.0 ran it without workloads, 0.2.0 with all three.
+ * released version reads from a directory. 0.1.0 ran it without workloads, later releases with all three.
  */
 final class StoringProgram {
     private static final int CHECKPOINT = 100;
@@ -83,6 +83,13 @@ final class StoringProgram {
                 replica.set("txset").add("after the checkpoints");
                 Runtime.getRuntime().halt(0);
             }
+            case "compacted" -> {
+                write(replica);
+                compact(replica);
+                replica.checkpoint();
+                change(replica, CHANGES);
+                compact(replica);
+            }
             case "killed" -> {
                 subjects.fill(replica);
                 for (int i = 1; ; i++) {
@@ -124,6 +131,13 @@ final class StoringProgram {
         var deleted = replica.operations("op grow", OpGrowOnlyCounter.type());
         deleted.delete();
         deleted.update(counter -> counter.increment(1_000));
+    }
+
+    /** Texts and counters drop in the second pass what they have found in the first. Needs 0.3.0. */
+    private static void compact(Replica replica) {
+        replica.compact();
+        replica.compact(List.of(replica.version()));
+        replica.compact(List.of(replica.version()));
     }
 
     /** Leaves pieces of its own objects in the snapshot, and those of a peer's object in the journal. */

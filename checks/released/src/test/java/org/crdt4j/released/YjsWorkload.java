@@ -29,13 +29,13 @@ public final class YjsWorkload implements Workload {
                 objects -> ReplicatedYDocument.of(objects, NAME).read(YjsWorkload::read)));
     }
 
-    private static void fill(YDocument document) {
+    static void fill(YDocument document) {
         document.text("text").insert(0, String.join(" ", Subject.keys()));
         document.array("array").insertAll(0, Subject.keys());
         Subject.keys().forEach(key -> document.map("map").put(key, "first"));
     }
 
-    private static void change(YDocument document, Random random) {
+    static void change(YDocument document, Random random) {
         YText text = document.text("text");
         YArray array = document.array("array");
         YXmlFragment xml = document.xml("xml");
@@ -56,7 +56,7 @@ public final class YjsWorkload implements Workload {
         }
     }
 
-    private static Object read(YDocument document) {
+    static Object read(YDocument document) {
         return List.of(
                 document.text("text").runs(),
                 document.array("array").value(),

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.released;
+
+import static org.crdt4j.released.AnySpaces.OFFLINE;
+import static org.crdt4j.released.AnySpaces.READER;
+import static org.crdt4j.released.Processes.assertValues;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Clients of a release and of today's version work together over real sockets, at a server of either version. */
+@Tag("slow")
+@ParameterizedClass(name = "{0}, server of today: {1}")
+@MethodSource("releasesAndServers")
+final class ClientsAcrossVersionsTest {
+    private static final String LIST = "list/family";
+
+    private final Processes processes = new Processes();
+
+    @Parameter(0)
+    ReleasedVersion release;
+
+    @Parameter(1)
+    boolean isServerUpgraded;
+
+    @TempDir
+    Path directory;
+
+    private AnySpaces server;
+
+    static Stream<Arguments> releasesAndServers() {
+        return Processes.releases().stream()
+                .flatMap(release -> Stream.of(Arguments.of(release, false), Arguments.of(release, true)));
+    }
+
+    @BeforeEach
+    void startServer() {
+        startServer(isServerUpgraded);
+    }
+
+    private void startServer(boolean ofToday) {
+        if (server != null) {
+            server.close();
+        }
+        server = (ofToday ? processes.ofToday() : processes.of(release))
+                .serve("server", directory.resolve("server.db").toString());
+    }
+
+    @AfterEach
+    void close() {
+        processes.close();
+    }
+
+    private AnySpaces oldClient(String user, int port) {
+        return processes.of(release).connect(user, directory.resolve(user + ".db"), port);
+    }
+
+    private AnySpaces todaysClient(String user, int port) {
+        return processes.ofToday().connect(user, directory.resolve(user + ".db"), port);
+    }
+
+    /** The file has what the released server has confirmed, also changes of others, and unsent changes in two spaces. */
+    @Test
+    void fileWithUnsentChanges_isUploadedAfterTheUpgrade() {
+        startServer(false);
+        server.fill(LIST);
+        try (AnySpaces online = oldClient("ann", server.port())) {
+            online.sync(LIST);
+            online.change(LIST, 1, 20);
+            online.sync(LIST);
+        }
+        Map<String, String> written;
+        try (AnySpaces offline = oldClient("ann", OFFLINE)) {
+            offline.change(LIST, 2, 60);
+            offline.add("never opened again", "unsent");
+            written = offline.values(LIST);
+        }
+        startServer(isServerUpgraded);
+
+        try (AnySpaces offline = todaysClient("ann", OFFLINE)) {
+            assertValues(written, offline.values(LIST));
+            assertEquals("OFFLINE unsent", offline.status(LIST));
+        }
+        AnySpaces online = todaysClient("ann", server.port());
+        online.sync(LIST);
+        assertValues(written, server.values(LIST));
+        assertValues(written, online.values(LIST));
+        Waiting.untilEqual(List.of("unsent"), () -> server.words("never opened again"));
+        assertEquals(List.of(), online.losses());
+    }
+
+    /** What one server version has confirmed to a client, the other one accepts. */
+    @Test
+    void offlineChangesOfBothVersions_mergeAfterTheServerHasChangedItsVersion() {
+        try (AnySpaces ann = oldClient("ann", server.port());
+                AnySpaces bob = todaysClient("bob", server.port())) {
+            ann.fill(LIST);
+            ann.sync(LIST);
+            bob.sync(LIST);
+            bob.change(LIST, 1, 20);
+            bob.sync(LIST);
+            ann.sync(LIST);
+            assertValues(ann.values(LIST), bob.values(LIST));
+        }
+        try (AnySpaces ann = oldClient("ann", OFFLINE);
+                AnySpaces bob = todaysClient("bob", OFFLINE)) {
+            ann.change(LIST, 2, 40);
+            ann.add(LIST, "milk");
+            bob.change(LIST, 3, 40);
+            bob.add(LIST, "tea");
+        }
+        server.change(LIST, 4, 20);
+        server.writeUntilSnapshot(LIST);
+        startServer(!isServerUpgraded);
+
+        List<AnySpaces> clients = List.of(oldClient("ann", server.port()), todaysClient("bob", server.port()));
+        clients.forEach(client -> client.sync(LIST));
+        for (AnySpaces client : clients) {
+            client.sync(LIST);
+            assertEquals(List.of("milk", "tea"), client.words(LIST));
+            assertValues(server.values(LIST), client.values(LIST));
+            assertEquals(List.of(), client.losses());
+        }
+    }
+
+    @Test
+    void changesPresenceAndDeletion_reachIdleClients() {
+        AnySpaces ann = oldClient("ann", server.port());
+        AnySpaces bob = todaysClient("bob", server.port());
+        ann.meet(LIST);
+        Waiting.untilEqual(List.of("ann {row=3}"), () -> bob.meet(LIST));
+        Waiting.untilEqual(List.of("bob {row=3}"), () -> ann.meet(LIST));
+
+        ann.add(LIST, "milk");
+        bob.add(LIST, "tea");
+        for (AnySpaces client : List.of(ann, bob)) {
+            Waiting.untilEqual(List.of("milk", "tea"), () -> client.words(LIST));
+            client.sync(LIST);
+        }
+        server.delete(LIST);
+        for (AnySpaces client : List.of(ann, bob)) {
+            Waiting.untilEqual(List.of(), () -> client.words(LIST));
+        }
+    }
+
+    @Test
+    void changeOfAUserWhoMayOnlyRead_isRefusedAndKept() {
+        server.add(LIST, "news");
+        int port = server.port();
+        AnySpaces reader = isServerUpgraded ? oldClient(READER, port) : todaysClient(READER, port);
+        reader.add(LIST, "mine");
+        Waiting.untilEqual("REFUSED unsent", () -> reader.status(LIST));
+        Waiting.untilEqual(List.of("mine", "news"), () -> reader.words(LIST));
+        assertEquals(List.of("news"), server.words(LIST));
+    }
+}
