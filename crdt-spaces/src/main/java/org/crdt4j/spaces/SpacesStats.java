@@ -8,7 +8,7 @@ package org.crdt4j.spaces;
  * @param memory an upper bound for their heap in bytes, see {@link SpacesBuilder#memory}
  * @param unconfirmed spaces with changes that the store has not confirmed yet
  * @param behind loaded spaces with a stored change that is refused here, for example because it exceeds the limits of the codec
- * @param isStoring whether the last commit, or renewal of the lease, has succeeded
+ * @param isStoring false if the last commit or renewal of the lease has failed, if none has succeeded for half the lease, and after closing
  * @param loads how often a space was loaded; if this grows as fast as spaces are used, the memory is too small
  * @param commits commits with changes, each for one or more spaces
  * @param snapshots snapshots that this process has stored

@@ -111,7 +111,7 @@ public final class LoadedSpaces {
                         .filter(each -> !each.unconfirmed.isEmpty())
                         .count(),
                 (int) loaded.stream().filter(LoadedSpace::isBehind).count(),
-                diagnostics.writeFailure() == null,
+                diagnostics.isStoring(settings.lease()),
                 diagnostics.loads.sum(),
                 diagnostics.commits.sum(),
                 diagnostics.snapshots.sum(),

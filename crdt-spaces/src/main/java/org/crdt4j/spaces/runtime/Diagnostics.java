@@ -4,6 +4,7 @@ package org.crdt4j.spaces.runtime;
 import org.crdt4j.spaces.LostChangesException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,6 +29,7 @@ public final class Diagnostics {
 
     /* why the last commit or renewal failed */
     private volatile @Nullable Throwable writeFailure;
+    private volatile long lastCommitNanos = System.nanoTime();
     private volatile boolean isClosing;
     private volatile boolean isClosed;
 
@@ -37,6 +39,7 @@ public final class Diagnostics {
     }
 
     public void committed(boolean hasChanges) {
+        lastCommitNanos = System.nanoTime();
         if (hasChanges) {
             commits.increment();
         }
@@ -53,6 +56,14 @@ public final class Diagnostics {
 
     public @Nullable Throwable writeFailure() {
         return writeFailure;
+    }
+
+    /**
+     * Returns whether changes can be stored. The writer commits at least four times in a lease, so half a lease without a commit shows that
+     * it is blocked, although nothing has failed yet.
+     */
+    public boolean isStoring(Duration lease) {
+        return !isClosed && writeFailure == null && System.nanoTime() - lastCommitNanos < lease.toNanos() / 2;
     }
 
     /** Logs ever more rarely. */

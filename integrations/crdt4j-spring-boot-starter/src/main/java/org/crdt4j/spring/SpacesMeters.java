@@ -24,7 +24,7 @@ record SpacesMeters(Spaces spaces) implements MeterBinder {
                 .register(registry);
         gauge("behind", "Spaces with a stored change that is refused here", SpacesStats::behind)
                 .register(registry);
-        gauge("storing", "1 if the last commit succeeded", stats -> stats.isStoring() ? 1 : 0)
+        gauge("storing", "1 while changes can be stored", stats -> stats.isStoring() ? 1 : 0)
                 .register(registry);
         counter("loads", "Loads of spaces", SpacesStats::loads).register(registry);
         counter("commits", "Commits with changes", SpacesStats::commits).register(registry);
