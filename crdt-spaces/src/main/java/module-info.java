@@ -18,6 +18,7 @@ module org.crdt4j.spaces {
     exports org.crdt4j.spaces.cache to
             org.crdt4j.kafka;
     exports org.crdt4j.spaces.threads to
+            org.crdt4j.jdbc,
             org.crdt4j.kafka,
             org.crdt4j.server,
             org.crdt4j.yjs;

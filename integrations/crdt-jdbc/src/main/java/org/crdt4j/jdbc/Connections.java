@@ -14,6 +14,11 @@ interface Connections {
      */
     <R extends @Nullable Object> R use(boolean writes, Session.Work<R> work) throws SQLException;
 
+    /** Lends a session for work that sends about this many bytes. The work fails if the database stops taking them. */
+    default <R extends @Nullable Object> R send(long bytes, Session.Work<R> work) throws SQLException {
+        return use(true, work);
+    }
+
     /** Closes the connections that are not the application's. */
     void close();
 }

@@ -7,30 +7,40 @@ import java.util.List;
 import java.util.Map;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.store.Store.Log;
 import org.jspecify.annotations.Nullable;
 
 /** What the databases do differently. The methods that are named like those of the store have their meaning. */
 interface Dialect {
 
     /**
-     * The claim of one attempt to commit. It holds if the row of the identity has this life, and a beat from {@code confirmed} to below
-     * {@code beat}: a lower one shows a restore, and a higher one that this attempt was overtaken.
+     * What one attempt to commit expects of the row of its identity. The row must have this holder token, and a commit count from
+     * {@code confirmed} to below {@code attempt}. A lower count shows a restore, and a higher one shows that this attempt was overtaken.
+     *
+     * @param lineage of the database when the lease was taken
+     * @param confirmed the commit count after the last commit that is known to have succeeded
+     * @param attempt the commit count that this attempt writes
      */
-    record Claim(long identity, long life, long confirmed, long beat) {}
+    record Claim(long identity, long holderToken, String lineage, long confirmed, long attempt) {}
 
     /** How many changed spaces get their numbers in the feed at a time. */
     int FEED_STEP = 1000;
 
     Database database();
 
-    /** Does work that is one statement. */
-    <R extends @Nullable Object> R statement(Session.Work<R> work) throws SQLException;
+    /** Does work that only runs queries. Each sees all that was committed before it, so a standby must not answer. */
+    <R extends @Nullable Object> R read(Session.Work<R> work) throws SQLException;
 
     /** Does work in a durable transaction, in which each statement sees all that was committed before it. */
     <R extends @Nullable Object> R transaction(Session.Work<R> work) throws SQLException;
 
-    /** Returns whether the tables exist. */
+    /** Returns whether statements find the tables. */
     boolean hasTables(Session session) throws SQLException;
+
+    /** Returns whether {@link JdbcStore#createSchema} has to create the tables. */
+    default boolean needsTables(Session session) throws SQLException {
+        return !hasTables(session);
+    }
 
     /** Keeps others from creating the tables until the transaction ends. */
     void lockSchema(Session session) throws SQLException;
@@ -38,23 +48,27 @@ interface Dialect {
     /** Returns SQL for the time of the database, in milliseconds. */
     String now();
 
-    /** Returns a text that differs in a copy of the database, as far as the database can tell. */
+    /** Returns a text that differs in a copy of the database, as far as the database can tell. Needs a transaction. */
     String lineage(Session session) throws SQLException;
 
     /** Returns an SQL condition for a row of {@code crdt_identity} whose holder has had its time to renew. */
     String expired();
 
     /** Returns whether the process of a lease is known to have ended. */
-    default boolean hasEnded(long life) {
+    default boolean hasEnded(long holderToken) {
         return false;
     }
 
-    /** Notes that this process holds a lease, or no longer does. */
-    default void hold(long life, boolean held) {}
+    /** Notes that this process has taken or ended a lease. */
+    default void hold(long holderToken, boolean held) {}
 
     /** Returns the new heads, or null if the claim does not hold. Tells other processes. */
     @Nullable
     Map<String, Head> append(Claim claim, List<Append> batch, long tag) throws SQLException;
+
+    default Log readLog(String space, long after) throws SQLException {
+        return read(session -> Logs.read(session, space, after));
+    }
 
     Map<String, Head> heads(Collection<String> spaces) throws SQLException;
 
@@ -71,8 +85,8 @@ interface Dialect {
     /** Gives the next numbers of the feed to changed spaces, first to those that were reported longest ago. */
     void advanceFeed() throws SQLException;
 
-    /** Tells other processes of a deletion when the transaction commits. */
-    default void announceDeletion(Session session, String space, long tag) throws SQLException {}
+    /** Tells other processes of a deletion that is committed, if that is possible. */
+    default void announceDeletion(String space, long tag) {}
 
     /** Sends a signal to other processes. */
     default void signal(String space, byte[] data) throws SQLException {}

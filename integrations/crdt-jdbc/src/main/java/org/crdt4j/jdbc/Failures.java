@@ -13,9 +13,16 @@ final class Failures {
     private Failures() {}
 
     static StoreException of(String action, SQLException failure) {
-        String advice = OF_POOLERS.contains(String.valueOf(failure.getSQLState()))
-                ? " (behind PgBouncer in transaction mode, add prepareThreshold=0 to the URL)"
-                : "";
-        return new StoreException("cannot " + action + ": " + failure.getMessage() + advice, failure);
+        return new StoreException("cannot " + action + ": " + describe(failure), failure);
+    }
+
+    private static String describe(SQLException failure) {
+        if (PoolConnections.isReadOnly(failure)) {
+            return "the connections lead to a standby or a read-only database, but spaces need the primary;"
+                    + " if the URL has several hosts, add targetServerType=primary (" + failure.getMessage() + ")";
+        } else if (OF_POOLERS.contains(String.valueOf(failure.getSQLState()))) {
+            return failure.getMessage() + " (behind PgBouncer in transaction mode, add prepareThreshold=0 to the URL)";
+        }
+        return String.valueOf(failure.getMessage());
     }
 }

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /** Two connections to a file of SQLite, so that a read does not wait for a commit to reach the disk. */
@@ -18,8 +19,8 @@ final class FileConnections implements Connections {
     private static final int SQLITE_BUSY = 5;
 
     private final String url;
-    private final Line writer = new Line();
-    private final Line reader = new Line();
+    private final FileConnection writer = new FileConnection();
+    private final FileConnection reader = new FileConnection();
     private volatile boolean closed;
 
     FileConnections(Path file) {
@@ -59,9 +60,8 @@ final class FileConnections implements Connections {
             try {
                 session.execute("pragma journal_mode = wal");
                 break;
-            } catch (
-                    SQLException
-                            failure) { // of two that switch a new file at once, SQLite lets one fail without waiting
+            } catch (SQLException failure) {
+                // If two processes switch a new file at once, SQLite lets one fail without waiting.
                 if ((failure.getErrorCode() & 0xff) != SQLITE_BUSY
                         || System.nanoTime() - start > BUSY_MILLIS * 1_000_000L) {
                     throw failure;
@@ -76,8 +76,10 @@ final class FileConnections implements Connections {
     }
 
     /** One connection, opened on use and again after a failure. */
-    private final class Line {
+    private final class FileConnection {
         private final ReentrantLock lock = new ReentrantLock(true);
+
+        @GuardedBy("lock")
         private @Nullable Session session;
 
         <R extends @Nullable Object> R use(Session.Work<R> work) throws SQLException {

@@ -13,39 +13,53 @@ import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease on a row of {@code crdt_identity}.
+ * A lease on a row of {@code crdt_identity}. Its column {@code life} has the holder token, which is random for each lease and 0 while the
+ * identity is free. Its column {@code beat} has the commit count, which rises with each commit, takeover and release.
  *
  * <p>The identities of a pool have one epoch. The pool is dropped when the lineage of the database changes, or when a holder finds that its
- * row has gone back in time. The first identity of the next pool begins a higher epoch.
+ * commit count has gone back. The first identity of the next pool begins a higher epoch.
  */
 final class JdbcLease implements Store.Lease {
     static final SecureRandom RANDOM = new SecureRandom();
 
-    private record Row(long identity, long life, long beat, boolean expired) {}
+    private record Row(long identity, long holderToken, long commitCount, boolean expired) {}
+
+    private record Pool(String lineage, long epoch) {}
 
     private final Dialect dialect;
     private final Listeners listeners;
     private final long identity;
-    private final long life;
-    private final long epoch;
+    private final long holderToken;
+    private final Pool pool;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private long confirmed;
-    private long attempted;
+
+    /** The commit count after the last commit that is known to have succeeded. */
+    @GuardedBy("lock")
+    private long confirmedCount;
+
+    /** The commit count of the last attempt, which may have failed. */
+    @GuardedBy("lock")
+    private long attemptedCount;
+
+    @GuardedBy("lock")
     private boolean ended;
+
+    @GuardedBy("lock")
     private boolean restored;
 
-    private JdbcLease(Dialect dialect, Listeners listeners, Row row, long epoch) {
+    private JdbcLease(Dialect dialect, Listeners listeners, Row row, Pool pool) {
         this.dialect = dialect;
         this.listeners = listeners;
-        this.epoch = epoch;
+        this.pool = pool;
         identity = row.identity();
-        life = row.life();
-        confirmed = row.beat();
-        attempted = row.beat();
+        holderToken = row.holderToken();
+        confirmedCount = row.commitCount();
+        attemptedCount = row.commitCount();
     }
 
     /**
@@ -55,43 +69,36 @@ final class JdbcLease implements Store.Lease {
      */
     static Optional<Store.Lease> take(Dialect dialect, Listeners listeners, @Nullable Long wanted, Duration duration)
             throws SQLException {
-        long life = RANDOM.nextLong() | 1;
+        long holderToken = RANDOM.nextLong() | 1;
+        long millis = duration.toMillis();
         Optional<Store.Lease> lease = Optional.empty();
-        dialect.hold(life, true);
+        dialect.hold(holderToken, true);
         try {
             lease = dialect.transaction(session -> {
-                long epoch = openPool(dialect, session);
-                Row row = takeOver(dialect, session, wanted, life, duration.toMillis());
+                Pool pool = openPool(dialect, session);
+                Row row = takeOver(dialect, session, pool, wanted, holderToken, millis);
                 if (row == null && wanted == null) {
-                    row = new Row(RANDOM.nextLong() | 1, life, 0, false);
-                    session.update(
-                            "insert into crdt_identity (id, life, beat, duration, expires, epoch, lineage)"
-                                    + " values (?, ?, 0, ?, " + dialect.now() + " + ?, ?, ?)",
-                            row.identity(),
-                            life,
-                            duration.toMillis(),
-                            duration.toMillis(),
-                            epoch,
-                            dialect.lineage(session));
+                    row = addIdentity(dialect, session, pool, holderToken, millis);
                 }
-                return row == null ? Optional.empty() : Optional.of(new JdbcLease(dialect, listeners, row, epoch));
+                return row == null ? Optional.empty() : Optional.of(new JdbcLease(dialect, listeners, row, pool));
             });
             return lease;
         } finally {
             if (lease.isEmpty()) {
-                dialect.hold(life, false);
+                dialect.hold(holderToken, false);
             }
         }
     }
 
-    /** Locks the pool, and returns its epoch. A new epoch is above all positions of the feed, even those that a restore has lost. */
-    private static long openPool(Dialect dialect, Session session) throws SQLException {
+    /** Locks the pool, and returns it. A new epoch is above all positions of the feed, even those that a restore has lost. */
+    private static Pool openPool(Dialect dialect, Session session) throws SQLException {
         lockPool(session);
-        session.update("delete from crdt_identity where lineage <> ?", dialect.lineage(session));
+        String lineage = dialect.lineage(session);
+        session.update("delete from crdt_identity where lineage <> ?", lineage);
         String micros = dialect.now() + " * 1000";
         session.update("update crdt_store set epoch = case when " + micros + " > epoch + feed then " + micros
                 + " else epoch + feed + 1 end where not exists (select 1 from crdt_identity)");
-        return session.query("select epoch from crdt_store", row -> row.getLong(1))
+        return session.query("select epoch from crdt_store", row -> new Pool(lineage, row.getLong(1)))
                 .get(0);
     }
 
@@ -99,33 +106,49 @@ final class JdbcLease implements Store.Lease {
         session.update("update crdt_store set epoch = epoch");
     }
 
+    private static Row addIdentity(Dialect dialect, Session session, Pool pool, long holderToken, long millis)
+            throws SQLException {
+        long identity = RANDOM.nextLong() | 1;
+        session.update(
+                "insert into crdt_identity (id, life, beat, duration, expires, epoch, lineage) values (?, ?, 0, ?, "
+                        + dialect.now() + " + ?, ?, ?)",
+                identity,
+                holderToken,
+                millis,
+                millis,
+                pool.epoch(),
+                pool.lineage());
+        return new Row(identity, holderToken, 0, false);
+    }
+
     private static @Nullable Row takeOver(
-            Dialect dialect, Session session, @Nullable Long wanted, long life, long millis) throws SQLException {
-        for (Row row : rows(dialect, session)) {
-            boolean free = row.life() == 0 || row.expired() || dialect.hasEnded(row.life());
+            Dialect dialect, Session session, Pool pool, @Nullable Long wanted, long holderToken, long millis)
+            throws SQLException {
+        for (Row row : rows(dialect, session, pool.lineage())) {
+            boolean free = row.holderToken() == 0 || row.expired() || dialect.hasEnded(row.holderToken());
             if (free && (wanted == null || wanted == row.identity())) {
-                // Waits for a commit of the holder that is under way, and then finds another beat.
+                // If the holder is committing, this waits for it, finds another commit count, and takes nothing.
                 int taken = session.update(
                         "update crdt_identity set life = ?, beat = beat + 1, duration = ?, expires = " + dialect.now()
                                 + " + ? where id = ? and beat = ?",
-                        life,
+                        holderToken,
                         millis,
                         millis,
                         row.identity(),
-                        row.beat());
+                        row.commitCount());
                 if (taken == 1) {
-                    return new Row(row.identity(), life, row.beat() + 1, false);
+                    return new Row(row.identity(), holderToken, row.commitCount() + 1, false);
                 }
             }
         }
         return null;
     }
 
-    private static List<Row> rows(Dialect dialect, Session session) throws SQLException {
+    private static List<Row> rows(Dialect dialect, Session session, String lineage) throws SQLException {
         return session.query(
                 "select id, life, beat, " + dialect.expired() + " from crdt_identity where lineage = ? order by id",
                 row -> new Row(row.getLong(1), row.getLong(2), row.getLong(3), row.getBoolean(4)),
-                dialect.lineage(session));
+                lineage);
     }
 
     @Override
@@ -138,7 +161,7 @@ final class JdbcLease implements Store.Lease {
         if (batch.size() > 1 && batch.stream().map(Append::space).distinct().count() < batch.size()) {
             throw new IllegalArgumentException("a batch has a space twice");
         }
-        long tag = ThreadLocalRandom.current().nextLong() ^ life;
+        long tag = ThreadLocalRandom.current().nextLong() ^ holderToken;
         Map<String, Head> heads = commit(batch, tag);
         for (Append append : batch) {
             if (!append.changes().isEmpty() && heads.containsKey(append.space())) {
@@ -152,13 +175,15 @@ final class JdbcLease implements Store.Lease {
         lock.lock();
         try {
             if (!ended) {
-                Map<String, Head> heads =
-                        dialect.append(new Dialect.Claim(identity, life, confirmed, ++attempted), batch, tag);
+                long confirmed = confirmedCount;
+                Dialect.Claim claim =
+                        new Dialect.Claim(identity, holderToken, pool.lineage(), confirmed, ++attemptedCount);
+                Map<String, Head> heads = dialect.append(claim, batch, tag);
                 if (heads != null) {
-                    confirmed = attempted;
+                    confirmedCount = attemptedCount;
                     return heads;
                 }
-                restored = dialect.transaction(this::dropPoolIfRestored);
+                restored = dialect.transaction(session -> dropPoolIfRestored(session, confirmed));
                 end();
             }
             throw new FencedException(restored);
@@ -169,13 +194,17 @@ final class JdbcLease implements Store.Lease {
         }
     }
 
-    /** Others may know later events of all identities of the pool, so none may be used again. */
-    private boolean dropPoolIfRestored(Session session) throws SQLException {
+    /**
+     * Finds out why the row is not as expected. A higher commit count shows a takeover. Anything else shows a restore: other processes may
+     * then know later events of all identities of the pool, so none of these may be used again.
+     */
+    private boolean dropPoolIfRestored(Session session, long confirmed) throws SQLException {
         lockPool(session);
-        if (rows(dialect, session).stream().anyMatch(row -> row.identity() == identity && row.beat() > confirmed)) {
+        if (rows(dialect, session, dialect.lineage(session)).stream()
+                .anyMatch(row -> row.identity() == identity && row.commitCount() > confirmed)) {
             return false;
         }
-        session.update("delete from crdt_identity where epoch <= ?", epoch);
+        session.update("delete from crdt_identity where epoch <= ?", pool.epoch());
         return true;
     }
 
@@ -185,23 +214,29 @@ final class JdbcLease implements Store.Lease {
         try {
             if (!ended) {
                 ended = true;
+                long confirmed = confirmedCount;
                 dialect.transaction(session -> {
                     lockPool(session);
                     String sql =
                             "update crdt_identity set life = 0, beat = beat + 1 where id = ? and life = ? and beat >= ?";
-                    return session.update(sql, identity, life, confirmed) == 1 || dropPoolIfRestored(session);
+                    return session.update(sql, identity, holderToken, confirmed) == 1
+                            || dropPoolIfRestored(session, confirmed);
                 });
             }
         } catch (SQLException failure) {
             throw Failures.of("release the lease", failure);
         } finally {
-            end();
-            lock.unlock();
+            try {
+                end();
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
+    @GuardedBy("lock")
     private void end() {
         ended = true;
-        dialect.hold(life, false);
+        dialect.hold(holderToken, false);
     }
 }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,8 @@ public final class JdbcStore implements Store {
     private final AtomicReference<@Nullable Dialect> dialect = new AtomicReference<>();
     private volatile boolean checked;
     private volatile boolean closed;
+
+    @GuardedBy("this")
     private @Nullable Receiver receiver;
 
     private JdbcStore(Connections connections, @Nullable PoolConnections listening) {
@@ -48,7 +51,7 @@ public final class JdbcStore implements Store {
      * Returns a store that borrows connections from a pool, and never closes the pool. With PostgreSQL it keeps one to hear of other
      * processes, unless the pool has none to spare.
      *
-     * @param pool gives connections that are in no transaction of the application
+     * @param pool gives connections to the primary server that are in no transaction of the application
      */
     public static JdbcStore of(DataSource pool) {
         PoolConnections connections = new PoolConnections(Objects.requireNonNull(pool, "pool"));
@@ -83,7 +86,10 @@ public final class JdbcStore implements Store {
         }
     }
 
-    /** Creates the tables unless they exist, and returns this store. Any number of processes may do so at once. */
+    /**
+     * Creates the tables in the current schema unless it has them, and returns this store. Any number of processes may do so at once. A user
+     * who may not create tables there uses those that the search path leads to.
+     */
     public JdbcStore createSchema() {
         return createSchema("create the tables");
     }
@@ -118,7 +124,7 @@ public final class JdbcStore implements Store {
     @Override
     public Log read(String space, long after) {
         Store.checkName(space);
-        return query("read a space", session -> Logs.read(session, space, after));
+        return call("read a space", ready -> ready.readLog(space, after));
     }
 
     @Override
@@ -140,7 +146,7 @@ public final class JdbcStore implements Store {
         checkPage(limit);
         return call("read the feed", ready -> {
             ready.advanceFeed();
-            return ready.statement(session -> Logs.feed(session, after, limit));
+            return ready.read(session -> Logs.feed(session, after, limit));
         });
     }
 
@@ -154,12 +160,11 @@ public final class JdbcStore implements Store {
     public Head delete(String space) {
         Store.checkName(space);
         long tag = JdbcLease.RANDOM.nextLong();
-        Head head = call(
-                "delete a space",
-                ready -> ready.transaction(session -> {
-                    ready.announceDeletion(session, space, tag);
-                    return Logs.delete(session, space, tag);
-                }));
+        Head head = call("delete a space", ready -> {
+            Head deleted = ready.transaction(session -> Logs.delete(session, space, tag));
+            ready.announceDeletion(space, tag);
+            return deleted;
+        });
         listeners.changed(space, tag, 0);
         return head;
     }
@@ -241,7 +246,7 @@ public final class JdbcStore implements Store {
     }
 
     private <R> R query(String action, Session.Work<R> work) {
-        return call(action, ready -> ready.statement(work));
+        return call(action, ready -> ready.read(work));
     }
 
     private <R> R call(String action, Call<R> call) {

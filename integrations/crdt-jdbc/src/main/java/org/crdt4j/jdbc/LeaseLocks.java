@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,31 +35,35 @@ final class LeaseLocks {
     }
 
     private final Path file;
+
+    @GuardedBy("OPEN")
     private final Map<Long, FileLock> held = new HashMap<>();
+
+    @GuardedBy("OPEN")
     private boolean closed;
 
     LeaseLocks(Path file) {
         this.file = file;
     }
 
-    void lock(long life) {
+    void lock(long holderToken) {
         synchronized (OPEN) {
-            FileLock lock = tryLock(life);
+            FileLock lock = tryLock(holderToken);
             if (lock != null) {
-                held.put(life, lock);
+                held.put(holderToken, lock);
             }
         }
     }
 
-    void unlock(long life) {
+    void unlock(long holderToken) {
         synchronized (OPEN) {
-            release(held.remove(life));
+            release(held.remove(holderToken));
         }
     }
 
-    boolean isFree(long life) {
+    boolean isFree(long holderToken) {
         synchronized (OPEN) {
-            FileLock lock = tryLock(life);
+            FileLock lock = tryLock(holderToken);
             release(lock);
             return lock != null;
         }
@@ -78,7 +83,8 @@ final class LeaseLocks {
     }
 
     /** Returns null if the byte is locked, or if there are no locks here; leases then only expire. */
-    private @Nullable FileLock tryLock(long life) {
+    @GuardedBy("OPEN")
+    private @Nullable FileLock tryLock(long holderToken) {
         if (closed) {
             return null;
         }
@@ -89,7 +95,7 @@ final class LeaseLocks {
                 OPEN.put(file, shared);
             }
             shared.users.add(this);
-            return shared.channel.tryLock(life >>> 2, 1, false);
+            return shared.channel.tryLock(holderToken >>> 2, 1, false);
         } catch (OverlappingFileLockException heldInThisProcess) {
             return null;
         } catch (IOException failure) {

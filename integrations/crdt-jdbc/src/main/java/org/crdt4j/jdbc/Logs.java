@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Changed;
 import org.crdt4j.spaces.store.Store.Entry;
@@ -27,6 +30,15 @@ final class Logs {
             union all select 0, pos, millis, author, data, 2 from crdt_change where space = ? and pos > ?
             """;
 
+    private static final int PART_BYTES = 32 << 20;
+
+    /* For PostgreSQL, which cannot send a value above 512 MiB in one row. Each row has a part, its offset and the length of the whole. */
+    private static final String READ_IN_PARTS = """
+            select generation, pos, tag, author, substring(data from start + 1 for {part}), kind, start, octet_length(data)
+            from ({read}) log (generation, pos, tag, author, data, kind),
+                generate_series(0, coalesce(octet_length(data), 0), {part}) start
+            """.replace("{read}", READ).replace("{part}", String.valueOf(PART_BYTES));
+
     /* A restore raises the epoch above all earlier positions, so their readers start again. */
     private static final String FEED = """
             select generation, pos, tag, space, feed + (select epoch from crdt_store) from crdt_space
@@ -45,28 +57,52 @@ final class Logs {
     }
 
     static Log read(Session session, String space, long after) throws SQLException {
+        return log(session.query(READ, row -> item(row, row.getBytes(5)), space, space, after, space, after));
+    }
+
+    /** Reads a log of PostgreSQL whose snapshot or changes are too large for {@link #read}. */
+    static Log readInParts(Session session, String space, long after) throws SQLException {
+        record Key(int kind, long position) {}
+        Map<Key, byte[]> values = new HashMap<>();
+        Session.Row<Optional<Object>> reader = row -> {
+            int start = row.getInt(7);
+            int length = row.getInt(8);
+            byte[] value = values.computeIfAbsent(new Key(row.getInt(6), row.getLong(2)), key -> new byte[length]);
+            if (start < length) {
+                byte[] part = row.getBytes(5);
+                System.arraycopy(part, 0, value, start, part.length);
+            }
+            return start == 0 ? Optional.of(item(row, value)) : Optional.empty();
+        };
+        return log(session.query(READ_IN_PARTS, reader, space, space, after, space, after).stream()
+                .flatMap(Optional::stream)
+                .toList());
+    }
+
+    private static Log log(List<Object> items) {
         Head head = Head.NONE;
         Snapshot snapshot = null;
         List<Entry> entries = new ArrayList<>();
-        for (Object part : session.query(READ, Logs::part, space, space, after, space, after)) {
-            if (part instanceof Entry entry) {
+        for (Object item : items) {
+            if (item instanceof Entry entry) {
                 entries.add(entry);
-            } else if (part instanceof Snapshot found) {
+            } else if (item instanceof Snapshot found) {
                 snapshot = found;
             } else {
-                head = (Head) part;
+                head = (Head) item;
             }
         }
         entries.sort(Comparator.comparingLong(Entry::position));
         return new Log(head, snapshot, entries);
     }
 
-    private static Object part(ResultSet row) throws SQLException {
+    /** Returns the head, the snapshot or an entry. */
+    private static Object item(ResultSet row, byte[] data) throws SQLException {
         return switch (row.getInt(6)) {
             case 0 -> head(row);
-            case 1 -> new Snapshot(row.getLong(2), row.getBytes(5));
+            case 1 -> new Snapshot(row.getLong(2), data);
             default ->
-                new Entry(row.getLong(2), Instant.ofEpochMilli(row.getLong(3)), row.getString(4), row.getBytes(5));
+                new Entry(row.getLong(2), Instant.ofEpochMilli(row.getLong(3)), row.getString(4), data);
         };
     }
 

@@ -8,7 +8,7 @@ import org.crdt4j.spaces.store.Store;
 
 /**
  * What processes tell each other by NOTIFY. A message is lines: {@code changed}, tag, writer and the spaces; or {@code signal}, the space and
- * Base64. Other kinds are ignored.
+ * Base64. Other kinds are ignored, such as {@code probe}, with which a store tests whether it hears itself.
  *
  * <p>A payload has less than 8,000 bytes, so a message goes in pieces, {@code SENDER INDEX COUNT TEXT}. PostgreSQL delivers those of one
  * transaction together and in order. Changes never travel this way, because every user of the database may listen and notify.
@@ -33,6 +33,10 @@ final class Notifications {
 
     String[] ofSignal(String space, byte[] data) {
         return pieces("signal\n" + space + "\n" + Base64.getEncoder().encodeToString(data));
+    }
+
+    String[] ofProbe() {
+        return pieces("probe");
     }
 
     private String[] pieces(String message) {

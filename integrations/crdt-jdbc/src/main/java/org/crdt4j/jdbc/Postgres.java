@@ -11,15 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
+import java.util.Set;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
-import org.crdt4j.spaces.store.Store.Mark;
+import org.crdt4j.spaces.store.Store.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PostgreSQL. Whatever carries data is one statement that commits by itself: it costs one round trip, and a process that is paused or cut
+ * PostgreSQL. Each write that carries data is one request that commits by itself: it costs one round trip, and a process that is paused or cut
  * off while it sends holds no lock. Nothing is set beyond a transaction, so the connections may be the application's, or PgBouncer's.
  *
  * <p>Locks are taken in one order, so there are no deadlocks: the row of the store, identities, spaces by name.
@@ -27,61 +27,24 @@ import org.jspecify.annotations.Nullable;
 final class Postgres implements Dialect {
     private static final String SERIALIZATION_FAILURE = "40001";
 
-    private static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
+    static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
 
-    /** Differs after a promotion, a recovery to a point in time, and the restore of a dump into the same cluster. */
-    private static final String TIMELINE =
-            "left(pg_walfile_name(pg_current_wal_lsn()), 8) || '/' || 'crdt_identity'::regclass::oid || '/'";
+    /** A condition that is true on a primary. On a standby it fails as a write does, because a standby gives out no transaction ids. */
+    private static final String ON_PRIMARY = "(select not pg_is_in_recovery() or txid_current() is not null)";
+
+    /** The server sends a value as hexadecimal text, and a row has at most 1 GiB. */
+    private static final int MAX_MARK_BYTES = 500_000_000;
+
+    /** The states with which the server refuses to allocate more than 1 GiB. */
+    private static final Set<String> TOO_LARGE = Set.of("XX000", "54000");
 
     /** A condition that is always true, and makes the transaction durable and its waiting finite. */
-    private static final String GUARDS = "(select set_config('lock_timeout', '20s', true) <> '' and"
+    static final String GUARDS = "(select set_config('lock_timeout', '20s', true) <> '' and"
             + " (current_setting('synchronous_commit') <> 'off' or set_config('synchronous_commit', 'on', true) <> ''))";
 
     /** The timeout ends the transaction of a paused process, which would block others. */
     private static final String BEGIN = "begin isolation level read committed;"
             + " set local idle_in_transaction_session_timeout = '5s'; select " + GUARDS;
-
-    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit again. */
-    private static final String APPEND =
-            """
-            with lease as (
-                update crdt_identity set beat = ?, expires = {now} + duration
-                where {guards} and id = ? and life = ? and beat >= ? and beat < ? and starts_with(lineage, {timeline})
-                returning 1
-            ), given as (
-                select * from unnest((select ?::text[]), (select ?::int[]), (select ?::int[]), (select ?::int[]))
-                    with ordinality as item (space, generation, changes, marks, number)
-            ), head as (
-                insert into crdt_space as old (space, generation, pos, tag, millis, revision, dirty)
-                select space, generation, changes, case when changes > 0 then ? else 0 end, {now}, marks, changes > 0
-                from given
-                where exists (select from lease)
-                    and (generation = 0 or (select true from crdt_space known where known.space = given.space))
-                order by space collate "C"
-                on conflict (space) do update set
-                    pos = old.pos + excluded.pos,
-                    tag = case when excluded.dirty then excluded.tag else old.tag end,
-                    millis = greatest(old.millis, excluded.millis),
-                    revision = old.revision + excluded.revision,
-                    dirty = old.dirty or excluded.dirty
-                where old.generation = excluded.generation
-                returning space, pos, tag, millis
-            ), changes as (
-                insert into crdt_change (space, pos, tag, millis, author, data)
-                select head.space, pos - later, tag, millis, author, data
-                from unnest((select ?::text[]), (select ?::int[]), (select ?::text[]), (select ?::bytea[]))
-                    as item (space, later, author, data) join head using (space)
-            ), marks as (
-                insert into crdt_mark (space, name, data)
-                select head.space, name, data
-                from unnest((select ?::text[]), (select ?::text[]), (select ?::bytea[]))
-                    as item (space, name, data) join head using (space)
-                on conflict (space, name) do update set data = excluded.data
-            )
-            select number, pos, tag from head join given using (space)
-            union all
-            select 0, (select count(pg_notify(?, piece)) from unnest((select ?::text[])) piece), 0 from lease
-            """.replace("{now}", NOW).replace("{guards}", GUARDS).replace("{timeline}", TIMELINE);
 
     /* After waiting for the row, PostgreSQL checks the condition again, and so notices a deletion or a newer snapshot. */
     private static final String SNAPSHOT = """
@@ -142,12 +105,13 @@ final class Postgres implements Dialect {
 
     private final Connections connections;
     private final Notifications notifications;
-    private volatile @Nullable String channel;
+    private final Notifier notifier;
     private volatile boolean stricterIsolation;
 
     Postgres(Connections connections, Notifications notifications) {
         this.connections = connections;
         this.notifications = notifications;
+        notifier = new Notifier(connections);
     }
 
     @Override
@@ -155,12 +119,28 @@ final class Postgres implements Dialect {
         return Database.POSTGRESQL;
     }
 
-    /** Where the pool has a stricter isolation, concurrent writers would fail each other. The first such failure shows that. */
+    Notifier notifier() {
+        return notifier;
+    }
+
     @Override
-    public <R extends @Nullable Object> R statement(Session.Work<R> work) throws SQLException {
+    public <R extends @Nullable Object> R read(Session.Work<R> work) throws SQLException {
+        return read(0, work);
+    }
+
+    /** A standby may lack the latest events of the reader's own identity, whose numbers the reader would then use again. */
+    private <R extends @Nullable Object> R read(long bytes, Session.Work<R> work) throws SQLException {
+        return statement(bytes, session -> {
+            session.guardQueries(ON_PRIMARY);
+            return work.on(session);
+        });
+    }
+
+    /** Where the pool has a stricter isolation, concurrent writers would fail each other. The first such failure shows that. */
+    private <R extends @Nullable Object> R statement(long bytes, Session.Work<R> work) throws SQLException {
         if (!stricterIsolation) {
             try {
-                return connections.use(true, work);
+                return connections.send(bytes, work);
             } catch (SQLException failure) {
                 if (!SERIALIZATION_FAILURE.equals(failure.getSQLState())) {
                     throw failure;
@@ -168,7 +148,7 @@ final class Postgres implements Dialect {
                 stricterIsolation = true;
             }
         }
-        return transaction(work);
+        return connections.send(bytes, session -> session.transaction(BEGIN, work));
     }
 
     @Override
@@ -187,6 +167,18 @@ final class Postgres implements Dialect {
         return !session.query(sql, row -> true).isEmpty();
     }
 
+    /** Tables later in the search path may belong to another application, so they count only for a user who cannot create any. */
+    @Override
+    public boolean needsTables(Session session) throws SQLException {
+        if (!hasTables(session)) {
+            return true;
+        }
+        String sql = "select 1 from pg_class where oid = 'crdt_store'::regclass"
+                + " and relnamespace <> (select oid from pg_namespace where nspname = current_schema())"
+                + " and has_schema_privilege(current_schema(), 'create')";
+        return !session.query(sql, row -> true).isEmpty();
+    }
+
     @Override
     public void lockSchema(Session session) throws SQLException {
         session.execute("select pg_advisory_xact_lock(x'63726474346a'::bigint)"); // "crdt4j"
@@ -199,7 +191,7 @@ final class Postgres implements Dialect {
 
     @Override
     public String lineage(Session session) throws SQLException {
-        return session.text("select " + TIMELINE + " || system_identifier from pg_control_system()");
+        return PostgresLineage.read(session);
     }
 
     /** After an outage every lease looks expired, so the holders get one period to renew theirs. */
@@ -208,82 +200,59 @@ final class Postgres implements Dialect {
         return "greatest(expires, date_part('epoch', pg_postmaster_start_time()) * 1000 + duration) < " + NOW;
     }
 
-    /** Returns the channel of these tables, as an identifier. Channels belong to a database, which may have a store in each schema. */
-    String channel(Session session) throws SQLException {
-        String known = channel;
-        if (known == null) {
-            String schema = session.text(
-                    "select relnamespace::regnamespace::text from pg_class where oid = 'crdt_store'::regclass");
-            UUID hash = UUID.nameUUIDFromBytes(schema.getBytes(StandardCharsets.UTF_8));
-            known = "crdt4j_" + Long.toHexString(hash.getLeastSignificantBits());
-            channel = known;
-        }
-        return known;
-    }
-
     @Override
     public @Nullable Map<String, Head> append(Claim claim, List<Append> batch, long tag) throws SQLException {
-        record End(int number, long position, long tag) {}
         List<String> changed = batch.stream()
                 .filter(each -> !each.changes().isEmpty())
                 .map(Append::space)
                 .toList();
-        List<Object> values =
-                new ArrayList<>(List.of(claim.beat(), claim.identity(), claim.life(), claim.confirmed(), claim.beat()));
-        addSpaces(batch, values);
-        values.add(tag);
-        addChanges(batch, values);
-        addMarks(batch, values);
         String[] pieces = notifications.ofChanges(changed, tag, claim.identity());
-        List<End> ends = statement(session -> {
-            List<Object> all = new ArrayList<>(values);
-            all.add(channel(session));
-            all.add(pieces);
-            return session.query(APPEND, row -> new End(row.getInt(1), row.getLong(2), row.getLong(3)), all.toArray());
-        });
-        Map<String, Head> heads = new HashMap<>();
-        for (End end : ends) {
-            if (end.number() > 0) {
-                Append append = batch.get(end.number() - 1);
-                heads.put(append.space(), new Head(append.generation(), end.position(), end.tag()));
+        PostgresAppend append = new PostgresAppend(claim, batch, tag);
+        try {
+            return pieces.length > 0 && notifier.isWorking()
+                    ? commitAndNotifyTogether(append, pieces)
+                    : commitThenNotify(append, pieces);
+        } catch (SQLException failure) {
+            if (PostgresLineage.isRefusal(failure) && !transaction(this::lineage).equals(claim.lineage())) {
+                return null; // the server has allowed the functions of the lineage when the lease was taken, and refuses them now
             }
+            throw failure;
         }
-        return ends.isEmpty() ? null : heads;
     }
 
-    private static void addSpaces(List<Append> batch, List<Object> values) {
-        values.add(batch.stream().map(Append::space).toArray(String[]::new));
-        values.add(batch.stream().mapToInt(Append::generation).toArray());
-        values.add(batch.stream().mapToInt(each -> each.changes().size()).toArray());
-        values.add(batch.stream().mapToInt(each -> each.marks().size()).toArray());
+    private @Nullable Map<String, Head> commitAndNotifyTogether(PostgresAppend append, String[] pieces)
+            throws SQLException {
+        String channel = notifier.channel();
+        try {
+            List<PostgresAppend.Row> rows = connections.send(
+                    append.size() + Session.sizeOf((Object) pieces),
+                    session -> append.runAndNotify(session, channel, pieces));
+            notifier.sent(rows.get(rows.size() - 1).position());
+            return append.heads(rows);
+        } catch (SQLException failure) {
+            notifier.failed();
+            throw failure;
+        }
     }
 
-    private static void addChanges(List<Append> batch, List<Object> values) {
-        int count = batch.stream().mapToInt(each -> each.changes().size()).sum();
-        String[] spaces = new String[count];
-        int[] later = new int[count];
-        String[] authors = new String[count];
-        byte[][] data = new byte[count][];
-        int index = 0;
-        for (Append append : batch) {
-            int left = append.changes().size();
-            for (Change change : append.changes()) {
-                spaces[index] = append.space();
-                later[index] = --left;
-                authors[index] = change.author();
-                data[index++] = change.data();
+    private @Nullable Map<String, Head> commitThenNotify(PostgresAppend append, String[] pieces) throws SQLException {
+        Map<String, Head> heads = append.heads(statement(append.size(), append::run));
+        if (heads != null && pieces.length > 0) {
+            notifier.sendOrWarn(pieces);
+        }
+        return heads;
+    }
+
+    @Override
+    public Log readLog(String space, long after) throws SQLException {
+        try {
+            return read(session -> Logs.read(session, space, after));
+        } catch (SQLException failure) {
+            if (!TOO_LARGE.contains(String.valueOf(failure.getSQLState()))) {
+                throw failure;
             }
+            return read(session -> Logs.readInParts(session, space, after));
         }
-        Collections.addAll(values, spaces, later, authors, data);
-    }
-
-    private static void addMarks(List<Append> batch, List<Object> values) {
-        List<Mark> marks = new ArrayList<>();
-        batch.forEach(append ->
-                append.marks().forEach((name, value) -> marks.add(new Mark(append.space(), name, value))));
-        values.add(marks.stream().map(Mark::space).toArray(String[]::new));
-        values.add(marks.stream().map(Mark::name).toArray(String[]::new));
-        values.add(marks.stream().map(Mark::value).toArray(byte[][]::new));
     }
 
     @Override
@@ -291,7 +260,7 @@ final class Postgres implements Dialect {
         Object names = spaces.toArray(String[]::new);
         String sql = "select generation, pos, tag, space from crdt_space where space = any (?::text[])";
         Map<String, Head> heads = new HashMap<>();
-        statement(session -> session.query(sql, row -> Map.entry(row.getString(4), Logs.head(row)), names))
+        read(Session.sizeOf(names), session -> session.query(sql, row -> Map.entry(row.getString(4), Logs.head(row)), names))
                 .forEach(each -> heads.put(each.getKey(), each.getValue()));
         return heads;
     }
@@ -299,7 +268,7 @@ final class Postgres implements Dialect {
     @Override
     public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
         return statement(
-                session -> session.update(SNAPSHOT, space, head.generation(), head.position(), head.tag(), data) == 1);
+                data.length, session -> session.update(SNAPSHOT, space, head.generation(), head.position(), head.tag(), data) == 1);
     }
 
     @Override
@@ -319,33 +288,37 @@ final class Postgres implements Dialect {
         byte[][] data = Arrays.stream(written)
                 .map(each -> Objects.requireNonNull(writes.get(each)))
                 .toArray(byte[][]::new);
+        Arrays.stream(data).forEach(Postgres::checkMark);
+        @Nullable Object[] values = {space, generation, name, expected, removed, written, data};
         while (true) {
-            List<Boolean> done = statement(session -> session.query(
-                    MARK, row -> row.getBoolean(1), space, generation, name, expected, removed, written, data));
+            List<Boolean> done =
+                    statement(Session.sizeOf(values), session -> session.query(MARK, row -> row.getBoolean(1), values));
             if (done.isEmpty() || done.get(0)) {
                 return !done.isEmpty();
             }
         }
     }
 
-    @Override
-    public void advanceFeed() throws SQLException {
-        statement(session -> session.update(ADVANCE_FEED));
+    /** Refuses a mark that could be stored, but not read. */
+    static void checkMark(byte[] value) {
+        if (value.length > MAX_MARK_BYTES) {
+            throw new IllegalArgumentException(
+                    "a mark has at most " + MAX_MARK_BYTES + " bytes in PostgreSQL, but this has " + value.length);
+        }
     }
 
     @Override
-    public void announceDeletion(Session session, String space, long tag) throws SQLException {
-        send(session, notifications.ofChanges(List.of(space), tag, 0));
+    public void advanceFeed() throws SQLException {
+        statement(0, session -> session.update(ADVANCE_FEED));
+    }
+
+    @Override
+    public void announceDeletion(String space, long tag) {
+        notifier.sendOrWarn(notifications.ofChanges(List.of(space), tag, 0));
     }
 
     @Override
     public void signal(String space, byte[] data) throws SQLException {
-        String[] pieces = notifications.ofSignal(space, data);
-        statement(session -> send(session, pieces));
-    }
-
-    private List<Boolean> send(Session session, String[] pieces) throws SQLException {
-        return session.query(
-                "select pg_notify(?, piece) from unnest(?::text[]) piece", row -> true, channel(session), pieces);
+        notifier.send(notifications.ofSignal(space, data));
     }
 }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
@@ -13,12 +14,14 @@ import org.postgresql.PGNotification;
 final class Receiver {
     private static final int STEP_MILLIS = 200;
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long FIRST_YIELD_MILLIS = 5_000;
-    private static final long LONGEST_YIELD_MILLIS = 600_000;
+    private static final String CONSEQUENCE = ", so changes of other processes arrive late, and their signals not at all.";
 
+    /** Why listening has ended, if not by a failure. */
     private enum End {
         CLOSED,
         POOLER,
+
+        /** Another thread needs the connection. */
         NEEDED
     }
 
@@ -30,6 +33,11 @@ final class Receiver {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "crdt4j-jdbc-listen");
     private volatile boolean connected;
+
+    /* Only the listening thread uses these. */
+    private final ListeningPauses pauses = new ListeningPauses();
+    private boolean hasWarned;
+    private boolean isProbeMissing;
 
     /** With {@code shared}, the store takes its other connections from the same source. */
     Receiver(
@@ -63,77 +71,110 @@ final class Receiver {
     }
 
     private void run() {
-        long yieldMillis = FIRST_YIELD_MILLIS;
-        long retryMillis = STEP_MILLIS;
         for (long pause = 0; !isClosedWithin(pause); ) {
             try {
-                if (!(dialect.get() instanceof Postgres postgres)
-                        || source.use(false, session -> listen(postgres, session)) != End.NEEDED) {
-                    listeners.listening(); // to this process, which is all that is left
+                if (!(dialect.get() instanceof Postgres postgres) || listen(postgres.notifier()) != End.NEEDED) {
+                    listeners.listening(); // the listeners still hear of the commits of this process
                     return;
                 }
-                Listeners.LOG.log(
-                        yieldMillis == FIRST_YIELD_MILLIS ? Level.WARNING : Level.DEBUG,
-                        "The pool has no connection to spare for listening, so changes of other processes arrive late, and their"
-                                + " signals not at all. Enlarge it, or use JdbcStore.of(pool, listening).");
-                pause = yieldMillis;
-                yieldMillis = Math.min(2 * yieldMillis, LONGEST_YIELD_MILLIS);
+                pause = pauses.afterYielding();
+                warnOnce("The pool has no connection to spare for listening" + CONSEQUENCE
+                        + " Enlarge it, or use JdbcStore.of(pool, listening).", null);
             } catch (SQLException | RuntimeException failure) {
-                Listeners.LOG.log(Level.DEBUG, "cannot listen, and will try again", failure);
-                retryMillis = connected ? STEP_MILLIS : Math.min(2 * retryMillis, 10L * STEP_MILLIS);
-                pause = retryMillis;
+                if (connected || closing.getCount() == 0) {
+                    Listeners.LOG.log(Level.DEBUG, "the connection for listening has ended", failure);
+                } else {
+                    warnOnce("The store cannot listen" + CONSEQUENCE + " It keeps trying.", failure);
+                }
+                pause = pauses.afterFailure();
             } finally {
                 connected = false;
             }
         }
     }
 
-    private End listen(Postgres postgres, Session session) throws SQLException {
-        PGConnection connection = session.connection().unwrap(PGConnection.class);
-        // A pooler makes up the process number. LISTEN would stay on a connection that it then gives to others.
-        if (shared && !session.text("select pg_backend_pid()").equals(String.valueOf(connection.getBackendPID()))) {
-            Listeners.LOG.log(
-                    Level.WARNING,
-                    "The connections go through a pooler such as PgBouncer, so changes of other processes arrive late, and their"
-                            + " signals not at all. Give a direct DataSource to JdbcStore.of(pool, listening).");
-            return End.POOLER;
-        }
-        String channel = postgres.channel(session);
-        session.execute("listen " + channel);
-        connected = true;
-        try {
-            listeners.listening();
-            return receive(session, connection, channel);
-        } finally {
-            session.execute("unlisten " + channel); // if the connection is broken, this tells the pool
-            connection.getNotifications();
-        }
+    private End listen(Notifier notifier) throws SQLException {
+        String channel = notifier.channel();
+        return source.use(false, session -> {
+            PGConnection connection = session.connection().unwrap(PGConnection.class);
+            if (shared && isBehindPooler(session, connection)) {
+                Listeners.LOG.log(
+                        Level.WARNING,
+                        "The connections go through a pooler such as PgBouncer" + CONSEQUENCE
+                                + " Give a direct DataSource to JdbcStore.of(pool, listening).");
+                return End.POOLER;
+            }
+            session.execute("listen " + channel);
+            connected = true;
+            pauses.connected();
+            try {
+                listeners.listening();
+                isProbeMissing = !shared && notifier.sendOrWarn(notifications.ofProbe());
+                return receive(session, connection, channel);
+            } finally {
+                session.execute("unlisten " + channel); // if the connection is broken, this tells the pool
+                connection.getNotifications();
+            }
+        });
+    }
+
+    /** A pooler makes up the process number. LISTEN would stay on a connection that the pooler then gives to others. */
+    private static boolean isBehindPooler(Session session, PGConnection connection) throws SQLException {
+        return !session.text("select pg_backend_pid()").equals(String.valueOf(connection.getBackendPID()));
     }
 
     private End receive(Session session, PGConnection connection, String channel) throws SQLException {
         long pinged = System.nanoTime();
-        long flowed = pinged;
+        long lastUnblocked = pinged;
         long served = source.served();
         while (closing.getCount() > 0) {
-            PGNotification[] arrived = connection.getNotifications(STEP_MILLIS);
-            for (int index = 0; arrived != null && index < arrived.length; index++) {
-                if (arrived[index].getName().equals(channel)) {
-                    notifications.receive(arrived[index].getParameter(), listeners);
-                }
-            }
+            deliver(connection.getNotifications(STEP_MILLIS), channel);
             long now = System.nanoTime();
-            if (!source.isAwaited() || source.served() != served) {
-                flowed = now;
+            if (source.served() != served) { // the pool has served another thread, so it has a connection to spare
                 served = source.served();
-            } else if (now - flowed > TimeUnit.MILLISECONDS.toNanos(5L * STEP_MILLIS)) {
+                lastUnblocked = now;
+                succeeded();
+            } else if (!source.isAwaited()) {
+                lastUnblocked = now;
+            } else if (now - lastUnblocked > TimeUnit.MILLISECONDS.toNanos(5L * STEP_MILLIS)) {
                 return End.NEEDED;
             }
             if (now - pinged > PING_NANOS) { // a server that has vanished is as silent as an idle one
                 session.execute("select 1");
                 pinged = now;
+                deliver(connection.getNotifications(), channel);
+                if (isProbeMissing) {
+                    warnOnce("The connection for listening receives no notifications" + CONSEQUENCE
+                            + " It must lead to the same database as the pool, without a pooler.", null);
+                }
             }
         }
         return End.CLOSED;
+    }
+
+    private void deliver(PGNotification @Nullable [] arrived, String channel) {
+        for (int index = 0; arrived != null && index < arrived.length; index++) {
+            if (arrived[index].getName().equals(channel)) {
+                if (isProbeMissing) { // any notification shows as much as the probe
+                    isProbeMissing = false;
+                    succeeded();
+                }
+                notifications.receive(arrived[index].getParameter(), listeners);
+            }
+        }
+    }
+
+    private void succeeded() {
+        pauses.poolHadSpare();
+        if (hasWarned) {
+            hasWarned = false;
+            Listeners.LOG.log(Level.INFO, "The store listens to other processes again.");
+        }
+    }
+
+    private void warnOnce(String message, @Nullable Throwable cause) {
+        Listeners.LOG.log(hasWarned ? Level.DEBUG : Level.WARNING, message, cause);
+        hasWarned = true;
     }
 
     private boolean isClosedWithin(long millis) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -11,15 +12,22 @@ final class Schema {
     private Schema() {}
 
     static void create(Dialect dialect) throws SQLException {
-        if (dialect.statement(dialect::hasTables)) {
+        if (!dialect.read(dialect::needsTables)) {
             return;
         }
         String script = dialect.database().schema().replaceAll("(?m)^--.*$", "").strip();
         List<String> statements = List.of(script.split(";"));
         dialect.transaction(session -> {
             dialect.lockSchema(session);
-            if (dialect.hasTables(session)) {
+            if (!dialect.needsTables(session)) {
                 return false;
+            }
+            if (dialect.hasTables(session)) {
+                Listeners.LOG.log(
+                        Level.WARNING,
+                        "The tables for spaces are created in the current schema, although a later schema of the search path has such"
+                                + " tables too. If those hold the spaces of this application, drop the new crdt_* tables, and either put"
+                                + " that schema first or do not call createSchema().");
             }
             for (String statement : statements) {
                 session.execute(statement);
@@ -29,7 +37,7 @@ final class Schema {
     }
 
     static void check(Dialect dialect) throws SQLException {
-        List<Integer> compatible = dialect.statement(session -> dialect.hasTables(session)
+        List<Integer> compatible = dialect.read(session -> dialect.hasTables(session)
                 ? session.query("select compatible from crdt_store", row -> row.getInt(1))
                 : List.of());
         if (compatible.isEmpty()) {

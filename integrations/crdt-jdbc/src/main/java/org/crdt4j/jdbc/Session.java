@@ -27,6 +27,7 @@ final class Session implements AutoCloseable {
 
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
+    private @Nullable String guard;
 
     Session(Connection connection) {
         this.connection = connection;
@@ -34,6 +35,29 @@ final class Session implements AutoCloseable {
 
     Connection connection() {
         return connection;
+    }
+
+    /** Makes the database evaluate a condition before each further query of this session. The condition is true, or fails the query. */
+    void guardQueries(String condition) {
+        guard = condition;
+    }
+
+    /** Returns about how many bytes the values of parameters take in a request. */
+    static long sizeOf(@Nullable Object... values) {
+        long size = 0;
+        for (Object value : values) {
+            size += Long.BYTES;
+            if (value instanceof byte[] bytes) {
+                size += bytes.length;
+            } else if (value instanceof int[] numbers) {
+                size += (long) Long.BYTES * numbers.length;
+            } else if (value instanceof String text) {
+                size += text.length();
+            } else if (value instanceof Object[] elements) {
+                size += sizeOf(elements);
+            }
+        }
+        return size;
     }
 
     /** Runs SQL without parameters, which may be several statements. */
@@ -51,12 +75,36 @@ final class Session implements AutoCloseable {
     }
 
     <R> List<R> query(String sql, Row<R> reader, @Nullable Object... values) throws SQLException {
-        try (ResultSet rows = prepared(sql, values).executeQuery()) {
+        String guarded = guard == null ? sql : "select * from (" + sql + ") guarded where " + guard;
+        List<R> all = new ArrayList<>();
+        readRows(prepared(guarded, values).executeQuery(), reader, all);
+        return all;
+    }
+
+    /** Runs several statements in one request, and returns the rows of all. They may begin and commit transactions. */
+    <R> List<R> script(String sql, Row<R> reader, @Nullable Object... values) throws SQLException {
+        try {
+            PreparedStatement statement = prepared(sql, values);
             List<R> all = new ArrayList<>();
-            while (rows.next()) {
-                all.add(reader.of(rows));
+            for (boolean hasRows = statement.execute();
+                    hasRows || statement.getUpdateCount() >= 0;
+                    hasRows = statement.getMoreResults()) {
+                if (hasRows) {
+                    readRows(statement.getResultSet(), reader, all);
+                }
             }
             return all;
+        } catch (Throwable failure) {
+            rollBack(failure);
+            throw failure;
+        }
+    }
+
+    private static <R> void readRows(ResultSet rows, Row<R> reader, List<R> target) throws SQLException {
+        try (rows) {
+            while (rows.next()) {
+                target.add(reader.of(rows));
+            }
         }
     }
 
@@ -67,7 +115,7 @@ final class Session implements AutoCloseable {
 
     /**
      * Does work in a transaction. That is begun by SQL, since JDBC cannot say which lock to take, and would change the isolation of the
-     * application's connection for good.
+     * application's connection permanently.
      */
     <R extends @Nullable Object> R transaction(String begin, Work<R> work) throws SQLException {
         try {
@@ -76,12 +124,16 @@ final class Session implements AutoCloseable {
             execute("commit");
             return result;
         } catch (Throwable failure) {
-            try {
-                execute("rollback");
-            } catch (SQLException endedAlready) {
-                failure.addSuppressed(endedAlready);
-            }
+            rollBack(failure);
             throw failure;
+        }
+    }
+
+    private void rollBack(Throwable failure) {
+        try {
+            execute("rollback");
+        } catch (SQLException endedAlready) {
+            failure.addSuppressed(endedAlready);
         }
     }
 

@@ -45,7 +45,7 @@ final class Sqlite implements Dialect {
     }
 
     @Override
-    public <R extends @Nullable Object> R statement(Session.Work<R> work) throws SQLException {
+    public <R extends @Nullable Object> R read(Session.Work<R> work) throws SQLException {
         return connections.use(false, work);
     }
 
@@ -98,16 +98,16 @@ final class Sqlite implements Dialect {
     }
 
     @Override
-    public boolean hasEnded(long life) {
-        return locks != null && locks.isFree(life);
+    public boolean hasEnded(long holderToken) {
+        return locks != null && locks.isFree(holderToken);
     }
 
     @Override
-    public void hold(long life, boolean held) {
+    public void hold(long holderToken, boolean held) {
         if (locks != null && held) {
-            locks.lock(life);
+            locks.lock(holderToken);
         } else if (locks != null) {
-            locks.unlock(life);
+            locks.unlock(holderToken);
         }
     }
 
@@ -118,11 +118,11 @@ final class Sqlite implements Dialect {
                     "update crdt_identity set beat = ?, expires = " + NOW + " + duration"
                             + " where id = ? and life = ? and beat >= ? and beat < ? returning expires - duration",
                     row -> row.getLong(1),
-                    claim.beat(),
+                    claim.attempt(),
                     claim.identity(),
-                    claim.life(),
+                    claim.holderToken(),
                     claim.confirmed(),
-                    claim.beat());
+                    claim.attempt());
             if (now.isEmpty()) {
                 return null;
             }
@@ -173,7 +173,7 @@ final class Sqlite implements Dialect {
 
     @Override
     public Map<String, Head> heads(Collection<String> spaces) throws SQLException {
-        return statement(session -> session.transaction("begin", same -> {
+        return read(session -> session.transaction("begin", same -> {
             Map<String, Head> heads = new HashMap<>();
             for (String space : spaces) {
                 heads.put(space, head(session, space));
@@ -231,7 +231,7 @@ final class Sqlite implements Dialect {
     @Override
     public void advanceFeed() throws SQLException {
         String due = "select space from crdt_space where dirty order by feed limit ?";
-        if (statement(session -> session.query(due, row -> true, 1)).isEmpty()) {
+        if (read(session -> session.query(due, row -> true, 1)).isEmpty()) {
             return;
         }
         transaction(session -> {

@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("slow")
@@ -127,6 +129,31 @@ final class PostgresFaultsTest {
         proxy.heal();
         write(lease, "s", "a");
         assertEquals(List.of("a"), changes(witness, "s"));
+    }
+
+    /** The driver is blocked in writing, where no timeout of the socket applies, and with TLS even an abort is blocked. */
+    @Test
+    void databaseThatStopsTakingALargeRequest_failsTheCall_andTheLeaseGoesOn() throws Exception {
+        PGSimpleDataSource source = source(url + "&socketFactory=" + StallingSockets.class.getName());
+        Store store = fixtures.closing(JdbcStore.of(source).createSchema());
+        Lease lease = store.lease(LONG);
+        Head head = write(lease, "s", "a");
+        byte[] large = new byte[StallingSockets.STALLS_AFTER_BYTES + 1];
+        source.setSocketTimeout(1);
+        List<Executable> calls = List.of(
+                () -> lease.append(List.of(new Append("s", 0, List.of(new Change("", large))))),
+                () -> store.snapshot("s", head, large),
+                () -> store.mark("s", 0, "m", null, Map.of("m", large)));
+        try {
+            for (Executable call : calls) {
+                assertThrows(StoreException.class, call);
+            }
+            source.setSocketTimeout(0);
+            write(lease, "s", "b");
+        } finally {
+            StallingSockets.RESUME.complete(null);
+        }
+        assertEquals(List.of("a", "b"), changes(store, "s"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -101,10 +102,8 @@ public final class PostgresCluster implements AutoCloseable {
     /** Creates an empty schema, and returns a JDBC URL for it that has the user and the password. More options can follow an {@code &}. */
     public String newSchema() {
         String schema = "s" + SCHEMAS.incrementAndGet();
-        String url =
-                "jdbc:postgresql://" + address() + "/postgres?sslmode=disable&user=" + USER + "&password=" + password;
-        execute(url, "create schema " + schema);
-        return url + "&currentSchema=" + schema;
+        execute(url(), "create schema " + schema);
+        return url() + "&currentSchema=" + schema;
     }
 
     /** Runs SQL on a connection of its own. */
@@ -115,6 +114,38 @@ public final class PostgresCluster implements AutoCloseable {
                 return statement.execute(sql);
             }
         });
+    }
+
+    /** Changes a setting that needs no restart, and waits until new connections have it. Copies of the cluster inherit it. */
+    public void configure(String name, String value) {
+        String url = url();
+        execute(url, "alter system set " + name + " = '" + value + "'");
+        execute(url, "select pg_reload_conf()");
+        await("current_setting('" + name + "') = '" + value + "'");
+        execute(url, "checkpoint"); // the process that does this also tells the others whether to wait for a standby
+    }
+
+    /** Waits until a condition in SQL is true on this server, with a limit of minutes. */
+    public void await(String condition) {
+        for (long start = System.nanoTime(); !holds(condition); LockSupport.parkNanos(20_000_000)) {
+            if (System.nanoTime() - start > TimeUnit.MINUTES.toNanos(2)) {
+                throw new IllegalStateException("PostgreSQL has not reached " + condition);
+            }
+        }
+    }
+
+    private boolean holds(String condition) {
+        return unchecked(() -> {
+            try (Connection connection = DriverManager.getConnection(url());
+                    Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("select " + condition)) {
+                return row.next() && row.getBoolean(1);
+            }
+        });
+    }
+
+    private String url() {
+        return "jdbc:postgresql://" + address() + "/postgres?sslmode=disable&user=" + USER + "&password=" + password;
     }
 
     /** Ends the server at once, without a checkpoint. */

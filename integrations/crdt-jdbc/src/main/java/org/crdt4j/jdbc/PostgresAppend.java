@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.jdbc;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.crdt4j.spaces.store.Store.Append;
+import org.crdt4j.spaces.store.Store.Change;
+import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.store.Store.Mark;
+import org.jspecify.annotations.Nullable;
+
+/** One commit to PostgreSQL: the statement that renews a lease and appends a batch, its parameters, and the meaning of its rows. */
+final class PostgresAppend {
+
+    /**
+     * A row of the result.
+     *
+     * @param number the place of a space in the batch, from 1; or {@link #LEASE}, or {@link #NOTIFIED}
+     */
+    record Row(int number, long position, long tag) {
+        /** The row that shows that the lease was renewed. */
+        static final int LEASE = 0;
+
+        /** The row that has the result of {@link Notifier#NOTIFY} as its position. */
+        static final int NOTIFIED = -1;
+
+        static Row of(ResultSet row) throws SQLException {
+            return new Row(row.getInt(1), row.getLong(2), row.getLong(3));
+        }
+    }
+
+    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit again. */
+    private static final String APPEND = """
+            with lease as (
+                update crdt_identity set beat = ?, expires = {now} + duration
+                where {guards} and id = ? and life = ? and beat >= ? and beat < ? and starts_with(lineage, {lineage})
+                returning 1
+            ), given as (
+                select * from unnest((select ?::text[]), (select ?::int[]), (select ?::int[]), (select ?::int[]))
+                    with ordinality as item (space, generation, changes, marks, number)
+            ), head as (
+                insert into crdt_space as old (space, generation, pos, tag, millis, revision, dirty)
+                select space, generation, changes, case when changes > 0 then ? else 0 end, {now}, marks, changes > 0
+                from given
+                where exists (select from lease)
+                    and (generation = 0 or (select true from crdt_space known where known.space = given.space))
+                order by space collate "C"
+                on conflict (space) do update set
+                    pos = old.pos + excluded.pos,
+                    tag = case when excluded.dirty then excluded.tag else old.tag end,
+                    millis = greatest(old.millis, excluded.millis),
+                    revision = old.revision + excluded.revision,
+                    dirty = old.dirty or excluded.dirty
+                where old.generation = excluded.generation
+                returning space, pos, tag, millis
+            ), changes as (
+                insert into crdt_change (space, pos, tag, millis, author, data)
+                select head.space, pos - later, tag, millis, author, data
+                from unnest((select ?::text[]), (select ?::int[]), (select ?::text[]), (select ?::bytea[]))
+                    as item (space, later, author, data) join head using (space)
+            ), marks as (
+                insert into crdt_mark (space, name, data)
+                select head.space, name, data
+                from unnest((select ?::text[]), (select ?::text[]), (select ?::bytea[]))
+                    as item (space, name, data) join head using (space)
+                on conflict (space, name) do update set data = excluded.data
+            )
+            select number, pos, tag from head join given using (space)
+            union all
+            select 0, 0, 0 from lease
+            """.replace("{now}", Postgres.NOW).replace("{guards}", Postgres.GUARDS);
+
+    /** The statement for one kind of lineage, alone and as part of a script that notifies afterwards. */
+    private record Sql(String alone, String thenNotify) {
+        static Sql of(PostgresLineage lineage) {
+            String alone = APPEND.replace("{lineage}", lineage.prefix());
+            return new Sql(
+                    alone,
+                    "begin isolation level read committed; " + alone + "; commit; select -1, (" + Notifier.NOTIFY + "), 0");
+        }
+    }
+
+    private static final Sql BY_TIMELINE = Sql.of(PostgresLineage.TIMELINE);
+    private static final Sql BY_START_TIME = Sql.of(PostgresLineage.START_TIME);
+
+    private final List<Append> batch;
+    private final Sql sql;
+    private final List<Object> values = new ArrayList<>();
+
+    PostgresAppend(Dialect.Claim claim, List<Append> batch, long tag) {
+        this.batch = batch;
+        sql = PostgresLineage.of(claim.lineage()) == PostgresLineage.TIMELINE ? BY_TIMELINE : BY_START_TIME;
+        Collections.addAll(
+                values, claim.attempt(), claim.identity(), claim.holderToken(), claim.confirmed(), claim.attempt());
+        addSpaces();
+        values.add(tag);
+        addChanges();
+        addMarks();
+    }
+
+    /** Returns about how many bytes the request has. */
+    long size() {
+        return Session.sizeOf(values.toArray());
+    }
+
+    /** Runs the statement. */
+    List<Row> run(Session session) throws SQLException {
+        return session.query(sql.alone(), Row::of, values.toArray());
+    }
+
+    /** Commits the statement, and then notifies in a second transaction. Both take one round trip together. */
+    List<Row> runAndNotify(Session session, String channel, String[] pieces) throws SQLException {
+        List<Object> all = new ArrayList<>(values);
+        Collections.addAll(all, channel, pieces);
+        return session.script(sql.thenNotify(), Row::of, all.toArray());
+    }
+
+    /** Returns the new heads, or null if the claim did not hold. */
+    @Nullable
+    Map<String, Head> heads(List<Row> rows) {
+        boolean isRenewed = false;
+        Map<String, Head> heads = new HashMap<>();
+        for (Row row : rows) {
+            isRenewed |= row.number() == Row.LEASE;
+            if (row.number() > 0) {
+                Append append = batch.get(row.number() - 1);
+                heads.put(append.space(), new Head(append.generation(), row.position(), row.tag()));
+            }
+        }
+        return isRenewed ? heads : null;
+    }
+
+    private void addSpaces() {
+        values.add(batch.stream().map(Append::space).toArray(String[]::new));
+        values.add(batch.stream().mapToInt(Append::generation).toArray());
+        values.add(batch.stream().mapToInt(each -> each.changes().size()).toArray());
+        values.add(batch.stream().mapToInt(each -> each.marks().size()).toArray());
+    }
+
+    private void addChanges() {
+        int count = batch.stream().mapToInt(each -> each.changes().size()).sum();
+        String[] spaces = new String[count];
+        int[] later = new int[count];
+        String[] authors = new String[count];
+        byte[][] data = new byte[count][];
+        int index = 0;
+        for (Append append : batch) {
+            int left = append.changes().size();
+            for (Change change : append.changes()) {
+                spaces[index] = append.space();
+                later[index] = --left;
+                authors[index] = change.author();
+                data[index++] = change.data();
+            }
+        }
+        Collections.addAll(values, spaces, later, authors, data);
+    }
+
+    private void addMarks() {
+        List<Mark> marks = new ArrayList<>();
+        batch.forEach(append ->
+                append.marks().forEach((name, value) -> marks.add(new Mark(append.space(), name, value))));
+        marks.forEach(mark -> Postgres.checkMark(mark.value()));
+        values.add(marks.stream().map(Mark::space).toArray(String[]::new));
+        values.add(marks.stream().map(Mark::name).toArray(String[]::new));
+        values.add(marks.stream().map(Mark::value).toArray(byte[][]::new));
+    }
+}
