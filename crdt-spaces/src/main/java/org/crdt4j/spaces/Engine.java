@@ -205,6 +205,7 @@ final class Engine {
             spaces.await(disconnected);
             spaces.storeAll();
             isStored = true;
+            host.signals().flush();
             threads.finishSnapshots(settings.patience());
         } finally {
             stop(isStored);

@@ -29,15 +29,15 @@ public final class Client {
     final Rounds rounds = new Rounds(this);
     final Presences presences = new Presences(this);
     private final ClientNetwork network;
-    private final Executor thread;
+    private final Executor queue;
 
-    /* guarded by this: no step is posted after the last one */
+    /* The queue owns this, and the state of the connection, the rounds and the tracks. */
     private boolean isClosed;
 
     /**
      * Creates a client, which does nothing until it is started.
      *
-     * @param thread runs one task at a time, in order
+     * @param queue runs one task at a time, in order
      * @param callbacks runs code of the application
      */
     public Client(
@@ -45,12 +45,12 @@ public final class Client {
             Device device,
             ClientNetwork network,
             Supplier<String> tokens,
-            Executor thread,
+            Executor queue,
             Executor callbacks) {
         this.spaces = spaces;
         this.device = device;
         this.network = network;
-        this.thread = thread;
+        this.queue = queue;
         this.callbacks = callbacks;
         connection = new Connection(this, network, tokens);
     }
@@ -117,15 +117,15 @@ public final class Client {
         post(step, () -> {});
     }
 
-    /** Runs a step on the client's thread, or the other one at once if the client is closed. */
+    /** Runs a step in the client's queue, or the other one if the client is closed by then. */
     void post(Runnable step, Runnable otherwise) {
-        synchronized (this) {
-            if (!isClosed) {
-                thread.execute(() -> run(step));
-                return;
+        queue.execute(() -> {
+            if (isClosed) {
+                otherwise.run();
+            } else {
+                run(step);
             }
-        }
-        otherwise.run();
+        });
     }
 
     /* What was not confirmed is asked again on the next connection. */
@@ -143,7 +143,7 @@ public final class Client {
         network.schedule(delay, () -> post(step));
     }
 
-    /** Runs a step on the client's thread, and waits for its result. */
+    /** Runs a step in the client's queue, and waits for its result. */
     <R> R call(String action, Supplier<R> step) {
         spaces.checkMayWait(action);
         CompletableFuture<R> result = new CompletableFuture<>();
@@ -157,7 +157,7 @@ public final class Client {
         }
     }
 
-    /** Completes a future when the server has the changes that the device has stored, unless it has dropped the space since a count. */
+    /** Completes a future when the server has the changes that the device has stored, or fails it if the space has been dropped more than {@code drops} times. */
     void await(Track track, int drops, CompletableFuture<Void> future) {
         post(
                 () -> {
@@ -193,13 +193,13 @@ public final class Client {
     }
 
     /** Disconnects, and returns a future that completes when the client no longer uses the spaces. Unsent changes wait for the next start. */
-    public synchronized CompletableFuture<Void> close() {
-        if (isClosed) {
-            return CompletableFuture.completedFuture(null);
-        }
-        isClosed = true;
+    public CompletableFuture<Void> close() {
         return CompletableFuture.runAsync(
                 () -> {
+                    if (isClosed) {
+                        return;
+                    }
+                    isClosed = true;
                     tracks.byName.values().forEach(track -> track.fail(CLOSED));
                     connection.close(CLOSED);
                     try {
@@ -208,6 +208,6 @@ public final class Client {
                         LOGGER.log(Level.DEBUG, "the cursors cannot be saved", failure);
                     }
                 },
-                thread);
+                queue);
     }
 }

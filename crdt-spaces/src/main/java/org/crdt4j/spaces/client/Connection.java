@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.threads.ApplicationCode;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a client connected and logged in. It belongs to the client's thread. */
+/** Keeps a client connected and logged in. The client's queue owns it. */
 final class Connection {
 
     private static final int MAX_FRAME_BYTES = 16 << 20;
@@ -114,7 +115,7 @@ final class Connection {
         private int silentBeats;
         private long greetedAt;
 
-        /* runs a step on the client's thread, unless this attempt is over by then */
+        /* Runs a step in the client's queue, unless this attempt is over by then. */
         private void post(Runnable step) {
             client.post(() -> {
                 if (current == this) {
@@ -123,7 +124,7 @@ final class Connection {
             });
         }
 
-        /* The application may take long for a token. */
+        /* The supplier may block until a user logs in, so it runs outside the queue. */
         void withToken(Consumer<String> step) {
             var unused = CompletableFuture.supplyAsync(this::token, client.callbacks)
                     .whenComplete((token, failure) -> post(
@@ -133,7 +134,7 @@ final class Connection {
         }
 
         private String token() {
-            String token = Objects.requireNonNull(new TokenRequest(tokens).await(), "the supplier has returned null");
+            String token = Objects.requireNonNull(ApplicationCode.call(tokens), "the supplier has returned null");
             if (token.getBytes(StandardCharsets.UTF_8).length > Frame.MAX_TOKEN_BYTES) {
                 throw new IllegalArgumentException("a token may have " + Frame.MAX_TOKEN_BYTES + " bytes");
             }
@@ -167,7 +168,7 @@ final class Connection {
                 fail("the server does not answer");
                 return;
             } else if (offline == null) {
-                failures = 0; // not earlier, or a server that fails at each request would get no rest
+                failures = 0; // only now, so that the pauses grow if the server fails at each request
             }
             client.after(BEAT, this::beat);
         }

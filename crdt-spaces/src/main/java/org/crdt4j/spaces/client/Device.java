@@ -56,12 +56,12 @@ public final class Device implements InstantSource {
 
     /**
      * Takes the time of the server. Only a clock that is behind is remembered: if it is set right meanwhile, writes are too late, which an
-     * upload corrects.
+     * upload corrects. Only the client's queue calls this.
      *
      * @param delayMillis how long that time may have been on its way
      */
     @SuppressWarnings("NullAway") // it cannot see that the values of the map may be null
-    synchronized void setTime(long serverMillis, long delayMillis) {
+    void setTime(long serverMillis, long delayMillis) {
         long difference = serverMillis - clock.millis();
         long delay = Math.max(0, Math.min(delayMillis, LONGEST_DELAY_MILLIS));
         offset = -LEAST_MILLIS - delay < difference && difference < LEAST_MILLIS ? 0 : difference;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.Rank;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,14 +16,17 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.sync.Presence;
 
-/** The spaces in which a client is present. Thread-safe; what takes or sends frames runs on the client's thread. */
+/** The spaces in which a client is present. Thread-safe; what takes or sends frames runs in the client's queue. */
 final class Presences {
 
     /* States that are set within this time after one was sent are sent as one. */
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final Client client;
-    private final Map<String, Visit> visits = new ConcurrentHashMap<>();
+
+    /* It orders joining and leaving, and the frames that they cause. */
+    private final RankedLock lock = new RankedLock(Rank.PRESENCE);
+    private final Map<String, OwnPresence> bySpace = new ConcurrentHashMap<>();
 
     /* the spaces whose states have to be sent */
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -30,16 +36,21 @@ final class Presences {
         this.client = client;
     }
 
-    synchronized Presence join(String space, Map<String, String> state) {
+    Presence join(String space, Map<String, String> state) {
+lock.lock();
+try {
         Map<String, String> copy = checked(state);
-        if (visits.size() >= Frame.MAX_PRESENCES && !visits.containsKey(space)) {
+        if (bySpace.size() >= Frame.MAX_PRESENCES && !bySpace.containsKey(space)) {
             throw new IllegalStateException(
                     "a client can be present in " + Frame.MAX_PRESENCES + " spaces: close the presence in others");
         }
-        Visit visit = visits.computeIfAbsent(space, name -> new Visit(name, copy));
-        visit.set(copy);
-        return visit;
-    }
+        OwnPresence presence = bySpace.computeIfAbsent(space, name -> new OwnPresence(name, copy));
+        presence.set(copy);
+        return presence;
+    } finally {
+lock.unlock();
+}
+}
 
     private static Map<String, String> checked(Map<String, String> state) {
         Map<String, String> copy = Map.copyOf(state);
@@ -53,9 +64,9 @@ final class Presences {
 
     /** Ends the presence in a space, if there is one. */
     void end(String space) {
-        Visit visit = visits.get(space);
-        if (visit != null) {
-            visit.close();
+        OwnPresence presence = bySpace.get(space);
+        if (presence != null) {
+            presence.close();
         }
     }
 
@@ -65,9 +76,9 @@ final class Presences {
         }
         for (String space : List.copyOf(changed)) {
             changed.remove(space);
-            Visit visit = visits.get(space);
-            if (visit != null) {
-                client.connection.send(new Frame.Here(space, visit.state));
+            OwnPresence presence = bySpace.get(space);
+            if (presence != null) {
+                client.connection.send(new Frame.Here(space, presence.state));
             }
         }
         isPausing = true;
@@ -78,38 +89,38 @@ final class Presences {
     }
 
     void connected() {
-        changed.addAll(visits.keySet());
+        changed.addAll(bySpace.keySet());
         send();
     }
 
     void disconnected() {
-        for (Visit visit : visits.values()) {
-            visit.peers.clear();
-            visit.others.set(List.of());
+        for (OwnPresence presence : bySpace.values()) {
+            presence.peers.clear();
+            presence.others.set(List.of());
         }
     }
 
     void take(Frame.Peer peer) {
-        Visit visit = visits.get(peer.space());
+        OwnPresence presence = bySpace.get(peer.space());
         Map<String, String> state = peer.state();
-        if (visit == null) {
+        if (presence == null) {
             return;
         } else if (state == null) {
-            visit.peers.remove(peer.id());
+            presence.peers.remove(peer.id());
         } else {
-            visit.peers.put(peer.id(), new Presence.Peer(peer.id(), peer.user(), state));
+            presence.peers.put(peer.id(), new Presence.Peer(peer.id(), peer.user(), state));
         }
-        visit.others.set(List.copyOf(visit.peers.values()));
+        presence.others.set(List.copyOf(presence.peers.values()));
     }
 
-    private final class Visit implements Presence {
+    private final class OwnPresence implements Presence {
 
         final String space;
         final Map<Long, Peer> peers = new LinkedHashMap<>();
         final Observed<List<Peer>> others = new Observed<>(List.of(), client.callbacks);
         volatile Map<String, String> state;
 
-        Visit(String space, Map<String, String> state) {
+        OwnPresence(String space, Map<String, String> state) {
             this.space = space;
             this.state = state;
         }
@@ -117,7 +128,7 @@ final class Presences {
         @Override
         public void set(Map<String, String> newState) {
             state = checked(newState);
-            if (visits.get(space) == this && changed.add(space)) {
+            if (bySpace.get(space) == this && changed.add(space)) {
                 client.post(Presences.this::send);
             }
         }
@@ -134,19 +145,22 @@ final class Presences {
 
         @Override
         public void close() {
-            synchronized (Presences.this) {
-                if (visits.remove(space, this)) {
+            lock.lock();
+try {
+                if (bySpace.remove(space, this)) {
                     changed.remove(space);
                     client.post(() -> {
                         client.connection.send(new Frame.Here(space, null));
                         others.set(List.of());
-                        if (visits.containsKey(space)) { // it has joined again, and that may have been sent first
+                        if (bySpace.containsKey(space)) { // it has joined again, and that may have been sent first
                             changed.add(space);
                             send();
                         }
                     });
                 }
-            }
+            } finally {
+lock.unlock();
+}
         }
     }
 }

@@ -15,7 +15,7 @@ import org.crdt4j.spaces.protocol.Receipt;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a space, from making the upload to storing the answer. It belongs to the client's thread. */
+/** One request for a space, from making the upload to storing the answer. The client's queue owns it. */
 final class Round {
 
     private static final int PART_BYTES = 256 << 10;

@@ -16,7 +16,7 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which spaces are asked about, and passes the server's frames to their rounds. It belongs to the client's thread. */
+/** Decides which spaces are asked about, and passes the server's frames to their rounds. The client's queue owns it. */
 final class Rounds {
 
     static final String NO_ACCESS = "the user has no access to the space";

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.RankedLock;
+import org.crdt4j.spaces.threads.Rank;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,12 +19,15 @@ import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.jspecify.annotations.Nullable;
 
-/** What a client knows of one space. It belongs to the client's thread, but for what is volatile or says otherwise. */
+/** What a client knows of one space. The client's queue owns it, except for what is volatile or says otherwise. */
 final class Track {
 
     final String space;
     final Observed<SyncStatus> status;
     private final Executor callbacks;
+
+    /* An edit changes the status on the thread of the application. The lock keeps the queue from overwriting that with an older status. */
+    private final RankedLock statusLock = new RankedLock(Rank.STATUS);
 
     volatile Cursor cursor = Cursor.NONE;
 
@@ -33,7 +39,7 @@ final class Track {
     /** Whether the application has left it, and not used it since. */
     volatile boolean isLeft;
 
-    /** Whether a step for the latest edit is waiting for the client's thread. */
+    /** Whether a step for the latest edit is waiting in the client's queue. */
     final AtomicBoolean isEditPosted = new AtomicBoolean();
 
     /** Counts the local changes. The server has all while the two are equal. */
@@ -92,21 +98,28 @@ final class Track {
     }
 
     /** Records a local change. Thread-safe. */
-    synchronized void edited() {
+    void edited() {
+statusLock.lock();
+try {
         edits.incrementAndGet();
         SyncStatus before = status.get();
         if (!before.hasUnsent()) {
             State state = before.state() == State.STORED ? State.SENDING : before.state();
             status.set(new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason()));
         }
-    }
+    } finally {
+statusLock.unlock();
+}
+}
 
     /**
      * Tells the application how things stand.
      *
      * @param offline why there is no connection; null if there is one
      */
-    synchronized void publish(@Nullable String offline, boolean isAsking) {
+    void publish(@Nullable String offline, boolean isAsking) {
+statusLock.lock();
+try {
         boolean isUnsent = hasUnsent() || !parts.isEmpty();
         if (isDenied) {
             publish(State.DENIED, isUnsent, Rounds.NO_ACCESS);
@@ -119,8 +132,12 @@ final class Track {
         } else {
             publish(isAsking || isOutdated || isUnchecked ? State.RECEIVING : State.STORED, false, "");
         }
-    }
+    } finally {
+statusLock.unlock();
+}
+}
 
+    @GuardedBy("statusLock")
     private void publish(State state, boolean isUnsent, String reason) {
         status.set(new SyncStatus(state, isUnsent, doneBytes, totalBytes, reason));
         outcomes.forEach(callbacks::execute);

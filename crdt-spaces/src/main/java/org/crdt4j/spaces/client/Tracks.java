@@ -14,7 +14,7 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
 
-/** The spaces that a client synchronises, and their cursors in its store. It belongs to the client's thread, but for the map. */
+/** The spaces that a client synchronises, and their cursors in its store. The client's queue owns it, except for the map. */
 final class Tracks {
 
     private static final int PAGE = 500;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.host;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import java.util.concurrent.Executor;
 import org.crdt4j.spaces.threads.Jobs;
@@ -16,31 +19,42 @@ import org.crdt4j.replica.Subscription;
 public final class Signals {
 
     /* Signals may get lost, so those that a slow store does not take are dropped. */
-    private static final int MAX_WAITING = 1_000;
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Signal(String space, byte[] data) {}
+    private static final int MAX_WAITING_BYTES = 16 << 20;
+    private static final int OVERHEAD_OF_A_SIGNAL = 500;
+    private static final long FLUSH_SECONDS = 1;
 
     private record Receiver(byte kind, BiConsumer<String, byte[]> listener) {}
 
-    private final Queue<Signal> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
+    private final Store store;
+    private final Diagnostics diagnostics;
+    private final SerialQueue queue;
+    private final Semaphore freeBytes = new Semaphore(MAX_WAITING_BYTES);
     private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
-    private final Jobs sending;
 
     public Signals(Store store, Executor readers, Diagnostics diagnostics) {
-        sending = new Jobs(
-                readers,
-                all -> {
-                    for (Signal next = waiting.poll(); next != null; next = waiting.poll()) {
-                        store.signal(next.space, next.data);
-                    }
-                },
-                failure -> diagnostics.failed("signals cannot be sent now", failure));
+        this.store = store;
+        this.diagnostics = diagnostics;
+        queue = SerialQueue.on(readers);
     }
 
     public void send(String space, byte[] data) {
-        if (waiting.offer(new Signal(space, data))) {
-            sending.request("all");
+        int bytes = data.length + OVERHEAD_OF_A_SIGNAL;
+        if (freeBytes.tryAcquire(bytes)) {
+            queue.execute(() -> {
+                freeBytes.release(bytes);
+                try {
+                    store.signal(space, data);
+                } catch (RuntimeException failure) {
+                    diagnostics.failed("signals cannot be sent now", failure);
+                }
+            });
+        }
+    }
+
+    /** Waits briefly for the queued signals, so that other processes learn that the users of this one have left. */
+    public void flush() {
+        if (!queue.isIdle()) {
+            queue.submit(() -> {}, false).completeOnTimeout(null, FLUSH_SECONDS, TimeUnit.SECONDS).join();
         }
     }
 

@@ -21,7 +21,7 @@ import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 
-/** One request for a space: it takes the upload, and then makes the reply. Guarded by the session. */
+/** One request for a space: it takes the upload, and then makes the reply. The queue of the session owns it. */
 final class Exchange {
 
     private static final int MAX_NEW_IDENTITIES = 1_024;

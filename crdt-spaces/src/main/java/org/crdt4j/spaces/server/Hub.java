@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.spaces.host.SpaceHost;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -60,8 +61,8 @@ public final class Hub implements SocketEndpoint {
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean isClosed;
 
-    /* A round of polling takes one query in each tick. The other two fields belong to the thread that has set the flag. */
-    private final AtomicBoolean isPolling = new AtomicBoolean();
+    /* A round of polling takes one query in each tick. The queue of the trigger owns the iterator. */
+    private final Runnable pollSoon;
     private Iterator<String> unpolled = Collections.emptyIterator();
     private volatile long pollAt;
 
@@ -70,6 +71,7 @@ public final class Hub implements SocketEndpoint {
         this.spaces = spaces;
         this.rules = rules;
         seals = new Seals(spaces.store());
+        pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());
     }
 
@@ -114,13 +116,16 @@ public final class Hub implements SocketEndpoint {
         long now = ticks.incrementAndGet();
         sessions.forEach(session -> session.tick(now));
         rooms.tick(now);
-        if (now >= pollAt && !watchers.isEmpty() && isPolling.compareAndSet(false, true)) {
-            spaces.threads().connections.execute(this::poll);
+        if (now >= pollAt && !watchers.isEmpty()) {
+            pollSoon.run();
         }
     }
 
-    /* hints may get lost, and some stores have none */
+    /* Hints may get lost, and some stores have none. */
     private void poll() {
+        if (now() < pollAt) {
+            return; // the tick came while the previous query was running
+        }
         try {
             if (!unpolled.hasNext()) {
                 unpolled = watchers.keySet().iterator();
@@ -133,8 +138,6 @@ public final class Hub implements SocketEndpoint {
             spaces.store().heads(names).forEach((space, head) -> hint(space, head.tag()));
         } catch (RuntimeException failure) {
             failed("the spaces of clients cannot be polled now", failure);
-        } finally {
-            isPolling.set(false);
         }
     }
 
@@ -168,20 +171,23 @@ public final class Hub implements SocketEndpoint {
     /** Checks the access to a space again, soon, here and at the other servers. */
     public void accessChanged(String space) {
         watchersOf(space).forEach(Watch::recheckSoon);
-        signal(space, ACCESS_CHANGED, new byte[0]);
-    }
-
-    /** Tells the other endpoints something. All that is signalled is repeated at intervals, so a failure is only logged. */
-    void signal(String space, byte kind, byte[] content) {
         try {
-            Output signal = new Output().count(SIGNAL).count(kind).number(id).raw(content);
-            spaces.store().signal(space, signal.toBytes());
-        } catch (RuntimeException failure) {
+            spaces.store().signal(space, signalOf(ACCESS_CHANGED, new byte[0]));
+        } catch (RuntimeException failure) { // the other servers check at intervals too
             failed("other servers cannot be reached now", failure);
         }
     }
 
-    /** Logs ever more rarely, since clients can cause failures at will. */
+    /** Tells the other endpoints something, without waiting for the store. The signal may get lost. */
+    void signalSoon(String space, byte kind, byte[] content) {
+        spaces.signals().send(space, signalOf(kind, content));
+    }
+
+    private byte[] signalOf(byte kind, byte[] content) {
+        return new Output().count(SIGNAL).count(kind).number(id).raw(content).toBytes();
+    }
+
+    /** Logs at growing intervals, since clients can cause failures at will. */
     void failed(String problem, Throwable failure) {
         long count = failures.incrementAndGet();
         if (!isClosed) {
@@ -217,9 +223,9 @@ public final class Hub implements SocketEndpoint {
                 } else if (kind == ACCESS_CHANGED) {
                     watchersOf(space).forEach(Watch::recheckSoon);
                 } else if (kind == WHO_IS_HERE) {
-                    rooms.askAll(space);
+                    rooms.receive(space, true, Map.of());
                 } else if (kind == PEER && Frames.decode(in.rest()) instanceof Frame.Peer peer) {
-                    rooms.put(peer);
+                    rooms.receive(peer.space(), false, Map.of(peer.id(), peer));
                 }
             } catch (CorruptDataException damaged) {
                 failed("a signal of another server cannot be read", damaged);

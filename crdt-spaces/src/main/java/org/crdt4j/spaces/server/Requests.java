@@ -9,7 +9,7 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** The open requests of one session, from their arrival to the last frame of their answers. Guarded by the session. */
+/** The open requests of one session, from their arrival to the last frame of their answers. The queue of the session owns it. */
 final class Requests {
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -18,7 +18,7 @@ final class Requests {
     private final Session session;
     private final Watches watches;
 
-    /* Each sends one frame in its turn. */
+    /* The answers take turns, with one frame each. */
     private final Deque<Answer> outbox = new ArrayDeque<>(2);
     private int open;
     private long waitingBytes;
@@ -70,7 +70,7 @@ final class Requests {
         }
         count(bytes);
         var unused = reply.stored()
-                .whenComplete((stored, failure) -> session.later(() -> {
+                .whenComplete((stored, failure) -> session.execute(() -> {
                     if (failure == null) {
                         outbox.add(new Answer(watch, reply.state(), reply.changes()));
                     } else {
@@ -98,7 +98,7 @@ final class Requests {
             return;
         }
         var unused = stored.whenComplete((done, failure) ->
-                session.later(failure == null ? () -> attempt(watch, step) : () -> decline(watch, Frame.Why.LATER)));
+                session.execute(failure == null ? () -> attempt(watch, step) : () -> decline(watch, Frame.Why.LATER)));
     }
 
     /* One space that fails does not end the connection. */
@@ -164,7 +164,7 @@ final class Requests {
         open--;
         if (watch != null) {
             watch.isAsking = false;
-            session.wake(watch);
+            session.markDue(watch);
         }
     }
 

@@ -1,87 +1,136 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.crdt4j.spaces.presence.PresenceExchange;
 import org.crdt4j.spaces.protocol.Frame;
+import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
-/** Who is present in the spaces in which a client of this endpoint is. Thread-safe; only methods that take no lock are called under its own. */
+/** Who is present in the spaces in which a client of this endpoint is present. Thread-safe. */
 final class Rooms {
 
-    /* Each presence is repeated every 15 seconds. */
-    private static final int FORGET_TICKS = 50 * Rules.TICKS_A_SECOND;
-    private static final int SWEEP_TICKS = 5 * Rules.TICKS_A_SECOND;
-
-    private record Heard(Frame.Peer peer, long tick) {}
-
-    private static final class Room {
-        final Map<Long, Heard> peers = new LinkedHashMap<>();
-        final Set<Visitor> visitors = new HashSet<>();
-    }
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1) / Rules.TICKS_A_SECOND;
 
     private final Hub hub;
+    private final RankedLock lock = new RankedLock(Rank.PRESENCE);
+
+    @GuardedBy("lock")
     private final Map<String, Room> rooms = new HashMap<>();
 
     Rooms(Hub hub) {
         this.hub = hub;
     }
 
-    /** Adds a client of this endpoint, and returns whether it is the first. */
-    synchronized boolean enter(String space, Visitor visitor) {
-        Room room = rooms.computeIfAbsent(space, name -> new Room());
-        room.visitors.add(visitor);
-        return room.visitors.size() == 1;
-    }
-
-    synchronized void exit(String space, Visitor visitor) {
-        rooms.computeIfPresent(
-                space, (name, room) -> room.visitors.remove(visitor) && room.visitors.isEmpty() ? null : room);
-    }
-
-    /** Sets or ends the presence of a client of any endpoint. */
-    synchronized void put(Frame.Peer peer) {
-        Room room = rooms.get(peer.space());
-        if (room != null) {
-            Heard before = peer.state() == null
-                    ? room.peers.remove(peer.id())
-                    : room.peers.put(peer.id(), new Heard(peer, hub.now()));
-            if (before == null || !before.peer.equals(peer)) {
-                room.visitors.forEach(Visitor::showSoon);
+    /** Sets the state of a client of this endpoint, or removes the client if it has none. */
+    void publish(Visitor visitor, Frame.Peer peer) {
+        lock.lock();
+        try {
+            boolean isFirst = !rooms.containsKey(peer.space());
+            Room room = rooms.computeIfAbsent(peer.space(), Room::new);
+            if (peer.state() == null) {
+                room.visitors.remove(visitor);
+            } else {
+                room.visitors.add(visitor);
             }
+            room.exchange.publish(Map.of(peer.id(), peer));
+            room.show(peer);
+            if (room.visitors.isEmpty()) {
+                rooms.remove(peer.space());
+            } else if (isFirst) {
+                room.exchange.greet();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    synchronized List<Frame.Peer> peers(String space) {
-        Room room = rooms.get(space);
-        return room == null
-                ? List.of()
-                : room.peers.values().stream().map(Heard::peer).toList();
-    }
-
-    /** Lets the clients of this endpoint announce themselves, for another one that has just opened its room. */
-    synchronized void askAll(String space) {
-        Room room = rooms.get(space);
-        if (room != null) {
-            room.visitors.forEach(Visitor::announceSoon);
+    /** Takes a signal of another endpoint. */
+    void receive(String space, boolean isGreeting, Map<Long, Frame.Peer> peers) {
+        lock.lock();
+        try {
+            Room room = rooms.get(space);
+            if (room != null) {
+                room.exchange.receive(isGreeting, peers).values().forEach(room::show);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    /** Forgets the clients of servers that have gone silent. */
+    List<Frame.Peer> peers(String space) {
+        lock.lock();
+        try {
+            Room room = rooms.get(space);
+            return room == null ? List.of() : List.copyOf(room.peers.values());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Repeats the states of this endpoint's clients, and removes the clients of servers that have gone silent. */
     void tick(long now) {
-        if (now % SWEEP_TICKS == 0) {
-            sweep(now - FORGET_TICKS);
+        if (now % Rules.TICKS_A_SECOND != 0) {
+            return;
+        }
+        lock.lock();
+        try {
+            for (Room room : rooms.values()) {
+                room.exchange.tick().values().forEach(room::show);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    private synchronized void sweep(long oldest) {
-        for (Room room : rooms.values()) {
-            if (room.peers.values().removeIf(heard -> heard.tick < oldest)) {
-                room.visitors.forEach(Visitor::showSoon);
+    /** The presence in one space. It is used under the lock. */
+    private final class Room implements PresenceExchange.Protocol<Frame.Peer> {
+
+        final String space;
+        final Map<Long, Frame.Peer> peers = new LinkedHashMap<>();
+        final Set<Visitor> visitors = new HashSet<>();
+
+        /* It needs no pause, since clients pause between their states. */
+        final PresenceExchange<Frame.Peer> exchange =
+                new PresenceExchange<>(this, Duration.ZERO, TIMEOUT, () -> hub.now() * TICK_NANOS);
+
+        Room(String space) {
+            this.space = space;
+        }
+
+        void show(Frame.Peer peer) {
+            Frame.Peer before = isGone(peer) ? peers.remove(peer.id()) : peers.put(peer.id(), peer);
+            if (!peer.equals(before)) {
+                visitors.forEach(Visitor::othersChanged);
             }
+        }
+
+        @Override
+        public void signal(boolean isGreeting, Map<Long, Frame.Peer> states) {
+            if (isGreeting) {
+                hub.signalSoon(space, Hub.WHO_IS_HERE, new byte[0]);
+            }
+            states.values().forEach(peer -> hub.signalSoon(space, Hub.PEER, Frames.encode(peer)));
+        }
+
+        @Override
+        public boolean isGone(Frame.Peer peer) {
+            return peer.state() == null;
+        }
+
+        @Override
+        public Frame.Peer gone(Frame.Peer last) {
+            return new Frame.Peer(space, last.id(), last.user(), null);
         }
     }
 }

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import org.crdt4j.spaces.socket.link.QueuedSession;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.SerialQueue;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +25,11 @@ import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** One connection of a client: who is there, and when it is served. Thread-safe. */
-final class Session implements SocketSession {
+/**
+ * One connection of a client: its user, and when it is served. Its queue owns the state, including the watches and the requests. Methods that
+ * other threads may call say so.
+ */
+final class Session implements QueuedSession {
 
     static final int GOING_AWAY = 1001;
     private static final int VIOLATION = 1008;
@@ -31,7 +39,7 @@ final class Session implements SocketSession {
     private static final int TOKEN_TICKS = 30 * Rules.TICKS_A_SECOND;
     private static final int BEAT_TICKS = 15 * Rules.TICKS_A_SECOND;
 
-    /* more is not handed to the socket, so that a small answer need not wait for a large one */
+    /* The socket gets at most this much, so that a small answer need not wait for a large one. */
     private static final int QUEUED_BYTES = 1 << 20;
 
     final Allowance allowance;
@@ -41,26 +49,37 @@ final class Session implements SocketSession {
     private final Watches watches;
     private final Requests requests;
 
-    /* null until the client is admitted */
-    private volatile @Nullable DeviceKey key;
+    private final SerialQueue queue;
+    private final Runnable serveSoon;
+    private final Runnable recheckSoon;
+
+    /* The spaces that have to be served. Any thread adds to it, so many hints for one space cost one entry. */
+    private final Set<Watch> due = ConcurrentHashMap.newKeySet();
+
     private Rules.@Nullable User user;
     private String token = "";
+    private long recheckAt;
+    private long beatAt;
+
+    /* The following fields are also read by the web server and the timer, which must not wait for the application. */
+
+    /* null until the client is admitted */
+    private volatile @Nullable DeviceKey key;
 
     /* the tick at which the connection is closed unless a token has come; 0 while the token is valid */
     private volatile long tokenDueAt;
-    private volatile long recheckAt;
-    private volatile long beatAt;
-    private volatile boolean isHeldUp;
-    private volatile boolean isOver;
 
-    private final Set<Watch> due = ConcurrentHashMap.newKeySet();
-    private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger wakes = new AtomicInteger();
+    /* the tick from which there is work without a message or a hint */
+    private volatile long serveAt;
+    private volatile boolean isOver;
 
     Session(Hub hub, Handshake handshake, SocketConnection connection) {
         this.hub = hub;
         this.handshake = handshake;
         this.connection = connection;
+        queue = SerialQueue.on(hub.spaces.threads().connections);
+        serveSoon = coalescing(() -> {});
+        recheckSoon = coalescing(() -> recheckAt = 0);
         allowance = new Allowance(hub);
         watches = new Watches(hub, this);
         requests = new Requests(hub, this, watches);
@@ -76,18 +95,25 @@ final class Session implements SocketSession {
 
     @Override
     public void receive(byte[] message) {
-        guarded(() -> {
-            allowance.spend(message.length + Allowance.FRAME);
-            if (message.length > maxMessageBytes()) {
-                throw new Violation("a message may have " + maxMessageBytes() + " bytes");
-            } else if (allowance.isIgnored()) {
-                throw new Violation("the client sends too fast");
-            } else if (connection.queuedBytes() > QUEUED_BYTES + hub.rules.maxWaitingBytes()) {
-                throw new Violation("the client does not read its answers");
-            }
-            handle(Frames.decode(message));
-            serve();
-        });
+        queue.runAndWait(() -> runAndServe(() -> take(message)));
+    }
+
+    /* No message is quick, since nearly all call the authenticator or the access rule. */
+    @Override
+    public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
+        return queue.submit(() -> runAndServe(() -> take(message)), false);
+    }
+
+    private void take(byte[] message) {
+        allowance.spend(message.length + Allowance.FRAME);
+        if (message.length > maxMessageBytes()) {
+            throw new Violation("a message may have " + maxMessageBytes() + " bytes");
+        } else if (allowance.isIgnored()) {
+            throw new Violation("the client sends too fast");
+        } else if (connection.queuedBytes() > QUEUED_BYTES + hub.rules.maxWaitingBytes()) {
+            throw new Violation("the client does not read its answers");
+        }
+        handle(Frames.decode(message));
     }
 
     private void handle(Frame frame) {
@@ -127,13 +153,15 @@ final class Session implements SocketSession {
     }
 
     private void logIn(String newToken) {
-        Rules.User found = hub.rules
-                .users()
-                .authenticate(newToken, handshake)
+        Rules.User found = authenticate(newToken)
                 .orElseThrow(() -> new Violation("the server does not accept the token"));
         setUser(found);
         token = newToken;
         tokenDueAt = 0;
+    }
+
+    private Optional<Rules.User> authenticate(String shown) {
+        return ApplicationCode.call(() -> hub.rules.users().authenticate(shown, handshake));
     }
 
     private void setUser(Rules.User found) {
@@ -141,12 +169,12 @@ final class Session implements SocketSession {
             throw new Violation("the token is that of another user");
         }
         user = found;
-        watches.recheckSoon();
+        watches.recheckAll();
     }
 
     private void recheck() {
         recheckAt = hub.now() + hub.rules.recheckTicks();
-        hub.rules.users().authenticate(token, handshake).ifPresentOrElse(this::setUser, () -> {
+        authenticate(token).ifPresentOrElse(this::setUser, () -> {
             tokenDueAt = hub.now() + TOKEN_TICKS;
             send(new Frame.Renew());
         });
@@ -161,7 +189,7 @@ final class Session implements SocketSession {
     Access access(String space) {
         return space.equals(Secrets.SPACE) || !isLoggedIn()
                 ? Access.NONE
-                : Objects.requireNonNull(user().access().apply(space), "the access rule has returned null");
+                : Objects.requireNonNull(ApplicationCode.call(() -> user().access().apply(space)), "the access rule has returned null");
     }
 
     Rules.User user() {
@@ -183,44 +211,45 @@ final class Session implements SocketSession {
         return allowance.isLeft() && connection.queuedBytes() < QUEUED_BYTES;
     }
 
+    /** Starts the work that has become due. Thread-safe. */
     void tick(long now) {
-        if (!isLoggedIn() && now >= tokenDueAt) {
+        long deadline = tokenDueAt;
+        if (deadline != 0 && now >= deadline) {
             end(VIOLATION, "the client has sent no valid token in time");
-        } else if (isLoggedIn() && (isHeldUp || now >= beatAt || now >= recheckAt)) {
-            wake();
+        } else if (deadline == 0 && now >= serveAt) {
+            serveSoon.run();
         }
     }
 
+    /** Checks the token and the access to all spaces again. Thread-safe. */
     void recheckSoon() {
-        recheckAt = 0;
-        wake();
+        recheckSoon.run();
     }
 
-    /** Serves a space soon. Takes no lock. */
+    /** Serves a space soon. Thread-safe. */
     void wake(Watch watch) {
         if (due.add(watch)) {
-            wake();
+            serveSoon.run();
         }
     }
 
-    /** Runs a step soon, under the monitor. Takes no lock. */
-    void later(Runnable step) {
-        steps.add(step);
-        wake();
+    /** Serves a space at the end of the present task. */
+    void markDue(Watch watch) {
+        due.add(watch);
     }
 
-    private void wake() {
-        if (wakes.getAndIncrement() == 0) {
-            hub.spaces.threads().connections.execute(this::work);
+    /** Runs a step in the queue of this session, and at once if the caller is there already. Thread-safe. */
+    void execute(Runnable step) {
+        if (queue.isCurrent()) {
+            step.run();
+        } else {
+            queue.execute(() -> runAndServe(step));
         }
     }
 
-    private void work() {
-        int seen = wakes.get();
-        guarded(this::serve);
-        if (wakes.addAndGet(-seen) > 0) {
-            hub.spaces.threads().connections.execute(this::work);
-        }
+    /** Returns a trigger, for any thread, that adds a step to the queue unless it is waiting there already. */
+    Runnable coalescing(Runnable step) {
+        return queue.coalescing(() -> runAndServe(step));
     }
 
     private void serve() {
@@ -229,9 +258,6 @@ final class Session implements SocketSession {
         }
         if (!isLoggedIn()) {
             return;
-        }
-        for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
-            step.run();
         }
         if (hub.now() >= beatAt) {
             beat();
@@ -244,21 +270,22 @@ final class Session implements SocketSession {
                 isDone = false;
             }
         }
-        isHeldUp = !isDone;
+        serveAt = isDone ? Math.min(beatAt, recheckAt) : 0;
     }
 
     private void beat() {
         beatAt = hub.now() + BEAT_TICKS;
-        watches.repeatPresence();
+        watches.recheckPresence();
         if (connection.queuedBytes() == 0) { // otherwise the time would be late, and the client hears from us anyway
             send(new Frame.Time(hub.rules.clock().millis()));
         }
     }
 
-    private synchronized void guarded(Runnable work) {
+    private void runAndServe(Runnable step) {
         try {
             if (!isOver) {
-                work.run();
+                step.run();
+serve();
             }
         } catch (Violation | CorruptDataException refusal) {
             end(VIOLATION, String.valueOf(refusal.getMessage()));
@@ -268,7 +295,7 @@ final class Session implements SocketSession {
         }
     }
 
-    /** Closes the connection. Takes no lock. */
+    /** Closes the connection, also while the queue waits for the application. Thread-safe. */
     void end(int code, String reason) {
         if (!isOver) {
             isOver = true;
@@ -279,7 +306,16 @@ final class Session implements SocketSession {
     }
 
     @Override
-    public synchronized void closed() {
+    public void closed() {
+        queue.runAndWait(this::release);
+    }
+
+    @Override
+    public CompletableFuture<Void> enqueueClose() {
+        return queue.submit(this::release, true);
+    }
+
+    private void release() {
         isOver = true;
         hub.ended(this, key == null ? null : user().name());
         requests.close();

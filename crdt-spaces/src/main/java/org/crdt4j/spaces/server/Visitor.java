@@ -11,40 +11,44 @@ import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** The presence of one session in one space. Only the latest states are sent. Guarded by the session, but for the methods that end in "soon". */
+/** The presence of one session in one space. Only the latest states are sent. The queue of the session owns it. */
 final class Visitor {
 
     private final Hub hub;
     private final Watch watch;
     private final Session session;
     private final long id = ThreadLocalRandom.current().nextLong();
+    private final Runnable refreshSoon;
 
     /* what the client has been told of the others */
     private final Map<Long, Frame.Peer> shown = new HashMap<>();
     private Map<String, String> state = Map.of();
     private boolean isInside;
-    private volatile boolean mustAnnounce;
-    private volatile boolean mustShow;
+    private boolean mustAnnounce;
+    private boolean mustShow;
 
     Visitor(Hub hub, Watch watch) {
         this.hub = hub;
         this.watch = watch;
         session = watch.session;
+refreshSoon = session.coalescing(this::refresh);
     }
 
     void set(Map<String, String> newState) {
         state = newState;
-        announceSoon();
-    }
-
-    void announceSoon() {
         mustAnnounce = true;
-        session.wake(watch);
+        session.markDue(watch);
     }
 
-    void showSoon() {
+    /** Checks the access and sends the states of the others, at the end of the present task. */
+    void refresh() {
         mustShow = true;
-        session.wake(watch);
+        session.markDue(watch);
+    }
+
+    /** Takes the news that a state in the space has changed. Thread-safe. */
+    void othersChanged() {
+        refreshSoon.run();
     }
 
     boolean isDue() {
@@ -54,7 +58,7 @@ final class Visitor {
     /** Sends what is due; returns false if it has to wait. */
     boolean serve(BooleanSupplier mayRead) {
         mustShow = false;
-        /* before the access is checked, so that they have nothing from after its end; on entering, the own announcement causes another turn */
+        /* The states are read first, so that none is from after a revocation. A client that enters gets them in the next task. */
         List<Frame.Peer> peers = isInside ? hub.rooms.peers(watch.space) : List.of();
         if (!mayRead.getAsBoolean()) {
             exit();
@@ -65,30 +69,18 @@ final class Visitor {
             mustShow = true;
             return false;
         }
-        if (!isInside) {
-            enter();
-        }
-        if (mustAnnounce) {
+        if (mustAnnounce || !isInside) {
+            isInside = true;
             mustAnnounce = false;
             announce(state);
         }
         return show(peers);
     }
 
-    private void enter() {
-        isInside = true;
-        mustAnnounce = true;
-        if (hub.rooms.enter(watch.space, this)) {
-            session.allowance.spendAtMost(Allowance.SIGNAL);
-            hub.signal(watch.space, Hub.WHO_IS_HERE, new byte[0]);
-        }
-    }
-
     private void announce(@Nullable Map<String, String> announced) {
         Frame.Peer peer = new Frame.Peer(watch.space, id, session.user().name(), announced);
         session.allowance.spendAtMost(Allowance.SIGNAL);
-        hub.rooms.put(peer);
-        hub.signal(watch.space, Hub.PEER, Frames.encode(peer));
+        hub.rooms.publish(this, peer);
     }
 
     private boolean show(List<Frame.Peer> peers) {
@@ -114,7 +106,6 @@ final class Visitor {
         if (isInside) {
             isInside = false;
             announce(null);
-            hub.rooms.exit(watch.space, this);
         }
     }
 }

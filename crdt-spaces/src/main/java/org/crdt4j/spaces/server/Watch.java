@@ -10,20 +10,22 @@ import org.crdt4j.spaces.protocol.Receipt;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** One space of one session. Guarded by the session, but for the methods that say otherwise. */
+/** One space of one session. The queue of the session owns it, except for the methods that say otherwise. */
 final class Watch {
 
     final Session session;
     final String space;
 
-    /** The tag and the access that the client knows. */
+    /** The tag that the client knows. Hints are compared with it on the thread of the store. */
     volatile long tag = Frame.NO_TAG;
 
-    volatile Access access = Access.NONE;
+    /** The access that the client knows. */
+    Access access = Access.NONE;
 
-    /** Whether the client will ask anyway, and whether it has asked and waits for the end of the answer. */
+    /** Whether CHANGED, or a refusal after which the client tries again, was sent and no SYNC has come yet. */
     boolean isTold;
 
+    /** Whether a SYNC has come whose answer is not completely sent yet. */
     boolean isAsking;
 
     /** The genuine receipt that the client has; null if it must show one. */

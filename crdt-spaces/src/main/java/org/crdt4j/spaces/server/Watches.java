@@ -14,7 +14,7 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
-/** The spaces of one session: it tells the client when to ask about them. Guarded by the session. */
+/** The spaces of one session: it tells the client when to ask about them. The queue of the session owns it. */
 final class Watches {
 
     /** What a session may watch although others have used up the shared memory. */
@@ -73,7 +73,7 @@ final class Watches {
                 differing.put(index, tags);
             }
         }
-        readable.values().stream().filter(Watch::hasNews).forEach(session::wake);
+        readable.values().stream().filter(Watch::hasNews).forEach(session::markDue);
         return new Frame.Tags(differing);
     }
 
@@ -130,14 +130,14 @@ final class Watches {
         }
     }
 
-    /** Repeats the client's presence, before other servers forget it. */
-    void repeatPresence() {
+    /** Asks the access rule again for the spaces in which the client is present. */
+    void recheckPresence() {
         for (Watch watch : visited) {
-            Objects.requireNonNull(watch.visitor).announceSoon();
+            Objects.requireNonNull(watch.visitor).refresh();
         }
     }
 
-    void recheckSoon() {
+    void recheckAll() {
         all.values().forEach(Watch::recheckSoon);
     }
 

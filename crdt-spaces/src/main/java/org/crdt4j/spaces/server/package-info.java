@@ -2,8 +2,9 @@
 /**
  * The server's side of the protocol for clients. Not exported.
  *
- * <p>The monitor of a session guards all that belongs to it. It is held while the application's rules and the store are asked, but never
- * while a commit is awaited. Hints and signals take no such monitor: they set a flag, and wake the session on another thread.
+ * <p>Each session has a serial queue that owns its state. A task there may wait for the authenticator, the access rule or a read of the
+ * store, which delays only that connection. No task waits for a commit: the confirmation returns as another task. Hints and signals only mark
+ * a space as due, and add a task.
  */
 @NullMarked
 package org.crdt4j.spaces.server;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket;
 
+import org.crdt4j.spaces.threads.SerialQueue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -63,6 +64,9 @@ final class JdkNetwork implements ClientNetwork {
     private static final class Incoming implements WebSocket.Listener {
 
         private final SocketSession session;
+
+        /* It owns the other fields, and makes all calls of the session. */
+        private final SerialQueue queue = SerialQueue.direct();
         private ByteArrayOutputStream parts = new ByteArrayOutputStream();
         private boolean isOver;
 
@@ -71,20 +75,24 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         @Override
-        public synchronized @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
-            if (isOver || (long) parts.size() + data.remaining() > session.maxMessageBytes()) {
-                end(socket);
-                return null;
-            }
+        public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
             byte[] part = new byte[data.remaining()];
             data.get(part);
+            queue.execute(() -> take(socket, part, last));
+            return null;
+        }
+
+        private void take(WebSocket socket, byte[] part, boolean last) {
+            if (isOver || (long) parts.size() + part.length > session.maxMessageBytes()) {
+                end(socket);
+                return;
+            }
             parts.writeBytes(part);
             if (last) {
                 session.receive(parts.toByteArray());
                 parts = new ByteArrayOutputStream();
             }
             socket.request(1);
-            return null;
         }
 
         @Override
@@ -98,12 +106,14 @@ final class JdkNetwork implements ClientNetwork {
             end(socket);
         }
 
-        synchronized void end(WebSocket socket) {
+        void end(WebSocket socket) {
             socket.abort();
+            queue.execute(() -> {
             if (!isOver) {
                 isOver = true;
                 session.closed();
             }
+            });
         }
     }
 
@@ -113,6 +123,9 @@ final class JdkNetwork implements ClientNetwork {
         private final WebSocket socket;
         private final Incoming incoming;
         private final AtomicLong queued = new AtomicLong();
+
+        /* It owns the future of the last write. */
+        private final SerialQueue queue = SerialQueue.direct();
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
         Outgoing(WebSocket socket, Incoming incoming) {
@@ -121,8 +134,12 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         @Override
-        public synchronized void send(byte[] message) {
+        public void send(byte[] message) {
             queued.addAndGet(message.length);
+            queue.execute(() -> write(message));
+        }
+
+        private void write(byte[] message) {
             last = last.thenCompose(sent -> socket.sendBinary(ByteBuffer.wrap(message), true))
                     .whenComplete((sent, failure) -> {
                         queued.addAndGet(-message.length);
@@ -138,7 +155,11 @@ final class JdkNetwork implements ClientNetwork {
         }
 
         @Override
-        public synchronized void close(int code, String reason) {
+        public void close(int code, String reason) {
+            queue.execute(this::writeClose);
+        }
+
+        private void writeClose() {
             last = last.thenCompose(sent -> socket.sendClose(WebSocket.NORMAL_CLOSURE, ""))
                     .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
                     .whenCompleteAsync((sent, failure) -> incoming.end(socket));

@@ -13,8 +13,8 @@ public interface SocketSession {
     }
 
     /**
-     * Returns whether handling a message may take long, for example because it calls the application. The embedded server lets such messages
-     * wait for threads of their own, so that they hold up no others.
+     * Returns whether handling a message may take long, for example because it calls the application. The embedded server handles such
+     * messages on other threads, so that they delay no other socket.
      */
     default boolean isSlow(byte[] message) {
         return false;
@@ -23,6 +23,6 @@ public interface SocketSession {
     /** Handles a binary message. While it blocks, nothing more is read from this socket. */
     void receive(byte[] message);
 
-    /** Ends the session. It is the last call, whoever has closed the socket, and is never made from within a call of the connection. */
+    /** Ends the session. It is the last call, whichever side has closed the socket, and is never made from within a call of the connection. */
     void closed();
 }

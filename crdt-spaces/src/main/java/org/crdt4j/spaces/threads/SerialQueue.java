@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.threads;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -93,6 +94,15 @@ public final class SerialQueue implements Executor {
         } finally {
             endTurn();
         }
+    }
+
+    /**
+     * Adds a task, and returns a future that completes after it, with what it has thrown.
+     *
+     * @param mayRunHere whether the current thread runs the task if the queue is idle
+     */
+    public CompletableFuture<Void> submit(Runnable task, boolean mayRunHere) {
+        return CompletableFuture.runAsync(task, mayRunHere ? this::executeHereIfIdle : this);
     }
 
     /** Returns a trigger that adds a task unless it is waiting already. Each use of the trigger is followed by a run that begins after it. */

@@ -53,11 +53,15 @@ final class Assembly {
     }
 
     void clear() {
-        if (reserved > 0) {
-            memory.release(reserved);
-        }
+        memory.release(detach());
+    }
+
+    /** Begins the next message, and returns the shared memory of this one, which the caller has to release. */
+    int detach() {
+        int taken = reserved;
         bytes = EMPTY;
         size = 0;
         reserved = 0;
+        return taken;
     }
 }

@@ -9,128 +9,81 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
-import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket between its web server and its session. It writes one message at a time, assembles those that arrive, and drops a peer
- * that has gone silent or reads nothing. Thread-safe.
- *
- * <p>The session is called under {@code incoming}. The link's own monitor guards the sending side; nothing is called under it.
+ * One WebSocket between its web server and its session. It writes one message at a time, passes what arrives to its {@link Receiver}, and
+ * drops a peer that has gone silent or reads nothing. Thread-safe; its queue owns the sending side, and no task there blocks.
  */
 public final class Link implements SocketConnection {
 
     static final int GOING_AWAY = 1001;
+    static final int TRY_LATER = 1013;
     static final int PING_SECONDS = 20;
     static final int SILENT_SECONDS = 60;
     static final int FLUSH_SECONDS = 5;
     static final long MAX_QUEUED_BYTES = 64 << 20;
 
     private static final int NOT_BINARY = 1003;
-    private static final int TOO_LARGE = 1009;
-    private static final int FAILED = 1011;
-    private static final int TRY_LATER = 1013;
     private static final int MAX_REASON_BYTES = 120;
     private static final int SLOWEST_BYTES_A_SECOND = 8 << 10;
 
-    private record Farewell(int code, String reason) {}
+    private record CloseReason(int code, String text) {}
 
     private final Links links;
     private final SocketEndpoint endpoint;
     private final Wire wire;
-    private final Executor executor;
+    private final Receiver receiver;
 
-    private final Assembly incoming;
-    private @Nullable SocketSession session;
-    private volatile boolean inSession;
-    private volatile boolean inSlowCall;
-    private volatile boolean heard;
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private final AtomicReference<@Nullable CloseReason> closeReason = new AtomicReference<>();
+    private volatile boolean hasHeard;
 
-    private final Queue<byte[]> queue = new ArrayDeque<>(2);
-    private volatile long queuedBytes;
-    private volatile @Nullable Farewell farewell;
+    private final SerialQueue queue = SerialQueue.direct();
+    private final Queue<byte[]> unwritten = new ArrayDeque<>(2);
+    private long unwrittenBytes;
+
+    /* the size of the message that the wire is writing; -1 if there is none */
     private int inFlight = -1;
-    private boolean pumping;
-    private boolean ended;
+    private boolean endsWhenWritten;
+    private boolean isEnded;
     private int secondsWriting;
     private int secondsSilent;
     private int secondsClosing;
 
-    Link(Links links, SocketEndpoint endpoint, Wire wire, Executor executor) {
+    Link(Links links, SocketEndpoint endpoint, Wire wire) {
         this.links = links;
         this.endpoint = endpoint;
         this.wire = wire;
-        this.executor = executor;
-        this.incoming = new Assembly(links);
+        this.receiver = new Receiver(links, this);
     }
 
     /** Starts the session. */
     public void open(Handshake handshake) {
-        callSession(() -> session = endpoint.open(handshake, this));
+        receiver.open(endpoint, handshake);
     }
 
-    /** Takes a part of a binary message. It blocks while the session handles the last one. */
+    /** Takes a part of a binary message, and returns when the web server may read the next one. */
     public void receive(ByteBuffer part, boolean last) {
-        if (take(part, last)) {
-            callSession(this::deliver);
-        }
+        CompletableFuture<Void> taken = new CompletableFuture<>();
+        receiver.receive(new Receiver.Part(part, last, true, () -> taken.complete(null)));
+        taken.join();
     }
 
     /**
-     * Takes a part of a binary message, and leaves a slow message to another thread. The peer counts as silent while that waits, so it waits
-     * for a minute at most.
+     * Takes a part of a binary message, and leaves a slow message to another thread.
      *
-     * @param next asks the wire for the next part
+     * @param next asks the wire for the next part; the buffer is in use until then
      */
     public void receive(ByteBuffer part, boolean last, Runnable next) {
-        if (!take(part, last)) {
-            next.run();
-            return;
-        }
-        links.slow.execute(() -> {
-            inSlowCall = true;
-            try {
-                callSession(this::deliver);
-                inSlowCall = false;
-                next.run();
-            } catch (RuntimeException closedMeanwhile) {
-                lost();
-            } catch (Error failure) {
-                close(FAILED, "the server failed");
-                throw failure;
-            }
-        });
-    }
-
-    /* Returns whether the part completes a slow message, which is still to be delivered. */
-    private boolean take(ByteBuffer part, boolean last) {
-        boolean[] isSlow = {false};
-        callSession(() -> {
-            SocketSession receiver = session;
-            if (receiver == null) {
-                return;
-            }
-            int limit = receiver.maxMessageBytes();
-            if ((long) incoming.size() + part.remaining() > limit) {
-                close(TOO_LARGE, "a message may have " + limit + " bytes");
-            } else if (!incoming.add(part, limit, receiver)) {
-                close(TRY_LATER, "too many large messages at once");
-            } else if (last && receiver.isSlow(incoming.message())) {
-                isSlow[0] = true;
-            } else if (last) {
-                deliver();
-            }
-        });
-        return isSlow[0];
-    }
-
-    private void deliver() {
-        Objects.requireNonNull(session).receive(incoming.message());
-        incoming.clear();
+        receiver.receive(new Receiver.Part(part, last, false, next));
     }
 
     /** Takes a part of a text message. */
@@ -140,129 +93,103 @@ public final class Link implements SocketConnection {
 
     /** Notes a sign of life. */
     public void pong() {
-        heard = true;
+        hasHeard = true;
     }
 
-    private void callSession(Runnable call) {
-        synchronized (incoming) {
-            if (farewell != null) {
-                return;
-            }
-            inSession = true;
-            try {
-                call.run();
-            } catch (RuntimeException failure) {
-                Links.LOG.log(Level.WARNING, "a session failed; its socket is closed", failure);
-                close(FAILED, "the server failed");
-            } finally {
-                heard = true;
-                inSession = false;
-            }
-        }
+    boolean isClosing() {
+        return closeReason.get() != null;
     }
 
     @Override
     public void send(byte[] message) {
-        boolean overflows;
-        synchronized (this) {
-            if (farewell != null) {
-                return;
-            }
-            overflows = queuedBytes - Math.max(0, inFlight) > MAX_QUEUED_BYTES;
-            queue.add(message);
-            queuedBytes += message.length;
+        if (!isClosing()) {
+            queuedBytes.addAndGet(message.length);
+            queue.execute(() -> add(message));
         }
-        if (overflows) {
-            end(new Farewell(TRY_LATER, "the client reads too slowly"));
+    }
+
+    private void add(byte[] message) {
+        if (unwrittenBytes > MAX_QUEUED_BYTES) {
+            end(TRY_LATER, "the client reads too slowly");
+        }
+        if (isEnded) {
+            queuedBytes.addAndGet(-message.length);
         } else {
-            pump();
+            unwritten.add(message);
+            unwrittenBytes += message.length;
+            writeNext();
         }
     }
 
     @Override
     public long queuedBytes() {
-        return queuedBytes;
+        return queuedBytes.get();
     }
 
     /** Notes that the wire has taken the last message. */
     public void written() {
-        synchronized (this) {
-            queuedBytes -= Math.max(0, inFlight);
+        queue.execute(() -> {
+            queuedBytes.addAndGet(-Math.max(0, inFlight));
             inFlight = -1;
             secondsWriting = 0;
-        }
-        pump();
+            writeNext();
+        });
     }
 
-    /** Writes while the wire takes messages at once. It loops, since {@link #written} may come from within the write. */
-    private void pump() {
-        synchronized (this) {
-            if (pumping) {
-                return;
-            }
-            pumping = true;
+    private void writeNext() {
+        if (inFlight >= 0) {
+            return;
         }
-        for (byte[] next = next(); next != null; next = next()) {
+        byte[] next = unwritten.poll();
+        if (next != null) {
+            inFlight = next.length;
+            unwrittenBytes -= next.length;
             try {
                 wire.write(next);
             } catch (RuntimeException closedMeanwhile) {
                 lost();
             }
+        } else if (endsWhenWritten) {
+            end();
         }
-        Farewell last = farewell;
-        if (last != null && queuedBytes == 0) {
-            end(last);
-        }
-    }
-
-    private synchronized byte @Nullable [] next() {
-        byte[] next = inFlight < 0 ? queue.poll() : null;
-        if (next == null) {
-            pumping = false;
-        } else {
-            inFlight = next.length;
-        }
-        return next;
     }
 
     @Override
     public void close(int code, String reason) {
         ByteBuffer cut = ByteBuffer.allocate(MAX_REASON_BYTES);
         StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(reason), cut, true);
-        synchronized (this) {
-            if (farewell == null) {
-                farewell = new Farewell(code, new String(cut.array(), 0, cut.position(), StandardCharsets.UTF_8));
-            }
-        }
-        pump();
+        closeReason.compareAndSet(
+                null, new CloseReason(code, new String(cut.array(), 0, cut.position(), StandardCharsets.UTF_8)));
+        queue.execute(() -> {
+            endsWhenWritten = true;
+            writeNext();
+        });
     }
 
     /** Notes that the socket has closed or failed. */
     public void lost() {
-        end(new Farewell(GOING_AWAY, "the connection is lost"));
+        queue.execute(() -> end(GOING_AWAY, "the connection is lost"));
     }
 
     void secondPassed() {
-        boolean dead;
-        boolean ping;
-        synchronized (this) {
-            // While a message is written, a ping cannot pass it; while the session works, nothing is read.
-            secondsSilent = heard || inSession ? 0 : secondsSilent + 1;
-            secondsWriting = inFlight < 0 ? 0 : secondsWriting + 1;
-            secondsClosing = farewell == null ? 0 : secondsClosing + 1;
-            heard = false;
-            ping = secondsWriting <= 1 && secondsSilent > 0 && secondsSilent % PING_SECONDS == 0;
-            if (secondsWriting > 1) {
-                secondsSilent = 0;
-            }
-            dead = secondsSilent >= SILENT_SECONDS
-                    || secondsWriting > SILENT_SECONDS + inFlight / SLOWEST_BYTES_A_SECOND
-                    || secondsClosing > FLUSH_SECONDS;
+        queue.execute(this::checkLiveness);
+    }
+
+    /* While a message is written, a ping cannot pass it. While the receiver is busy, no answer is read. */
+    private void checkLiveness() {
+        secondsSilent = hasHeard || receiver.isBusy() ? 0 : secondsSilent + 1;
+        secondsWriting = inFlight < 0 ? 0 : secondsWriting + 1;
+        secondsClosing = endsWhenWritten ? secondsClosing + 1 : 0;
+        hasHeard = false;
+        if (secondsWriting > 1) {
+            secondsSilent = 0;
         }
-        if (dead) {
-            end(new Farewell(GOING_AWAY, "the client does not answer"));
-        } else if (ping) {
-            executor.execute(this::ping);
+        if (secondsSilent >= SILENT_SECONDS
+                || secondsWriting > SILENT_SECONDS + inFlight / SLOWEST_BYTES_A_SECOND
+                || secondsClosing > FLUSH_SECONDS) {
+            end(GOING_AWAY, "the client does not answer");
+        } else if (secondsSilent > 0 && secondsSilent % PING_SECONDS == 0) {
+            links.executor.execute(this::ping);
         }
     }
 
@@ -274,44 +201,25 @@ public final class Link implements SocketConnection {
         }
     }
 
-    /** Closes the wire and ends the session, on another thread: the caller may be the session, with its locks. */
-    private void end(Farewell otherwise) {
-        Farewell last;
-        synchronized (this) {
-            if (ended) {
-                return;
-            }
-            ended = true;
-            last = farewell == null ? otherwise : farewell;
-            farewell = last;
-            queue.clear();
-            queuedBytes = Math.max(0, inFlight);
-        }
-        Executor ending = inSlowCall ? links.slow : executor; // it has to wait for that call
-        ending.execute(() -> {
-            try {
-                endSession();
-            } finally {
-                closeWire(last);
-                links.ended(this);
-            }
-        });
+    private void end(int code, String reason) {
+        closeReason.compareAndSet(null, new CloseReason(code, reason));
+        end();
     }
 
-    private void endSession() {
-        synchronized (incoming) {
-            incoming.clear();
-            SocketSession ending = session;
-            session = null;
-            if (ending != null) {
-                ending.closed();
-            }
+    private void end() {
+        if (!isEnded) {
+            isEnded = true;
+            queuedBytes.addAndGet(-unwrittenBytes);
+            unwrittenBytes = 0;
+            unwritten.clear();
+            receiver.end(this::closeWire);
         }
     }
 
-    private void closeWire(Farewell last) {
+    private void closeWire() {
+        CloseReason reason = Objects.requireNonNull(closeReason.get());
         try {
-            wire.close(last.code(), last.reason());
+            wire.close(reason.code(), reason.text());
         } catch (IOException | RuntimeException closedAlready) {
             Links.LOG.log(Level.DEBUG, "a socket could not be closed", closedAlready);
         }

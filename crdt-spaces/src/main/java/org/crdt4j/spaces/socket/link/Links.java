@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import org.crdt4j.spaces.threads.Workers;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
@@ -22,67 +25,61 @@ public final class Links implements AutoCloseable {
     static final System.Logger LOG = System.getLogger("org.crdt4j.spaces.socket");
     static final int TICKS_A_SECOND = 10;
 
+    private static final String THREAD_NAME = "crdt4j-sockets";
     private static final int THREADS = 16;
-    private static final int SLOW_THREADS = 64;
     private static final long CLOSING_SECONDS = 10;
 
-    /** Handles the slow messages. Each link has at most one there. */
-    final Executor slow;
+    /** How many threads of the web server may be within queued sessions at once. */
+    static final int MAX_BORROWED_THREADS = 16;
+
+    /** Runs what may block or call a session. */
+    final Executor executor;
+
+    /**
+     * A quick message is handled on the thread that has read it, which saves a change of threads. A listener may block that thread, so only a few
+     * are used in this way, and further messages go to the workers of their endpoint.
+     */
+    final Semaphore borrowedThreads = new Semaphore(MAX_BORROWED_THREADS);
 
     private final SocketEndpoint endpoint;
-    private final Executor executor;
     private final Set<Link> open = ConcurrentHashMap.newKeySet();
     private final AtomicLong freeBytes;
     private final long bytesForWriters;
-    private volatile List<ExecutorService> threads = List.of();
+
+    /* This starts no thread until it gets a task. */
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, THREAD_NAME);
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final CountDownLatch allEnded = new CountDownLatch(1);
     private volatile boolean closing;
     private int ticks;
 
     /**
      * Creates links without a timer.
      *
-     * @param executor runs what may block or call a session
-     * @param slow handles the slow messages
-     * @param incompleteBytes the memory for all messages that have arrived in part
+     * @param incompleteBytes the memory for all large messages that have arrived in part, or are not handled yet
      */
-    Links(SocketEndpoint endpoint, Executor executor, Executor slow, long incompleteBytes) {
+    Links(SocketEndpoint endpoint, Executor executor, long incompleteBytes) {
         this.endpoint = endpoint;
         this.executor = executor;
-        this.slow = slow;
         this.freeBytes = new AtomicLong(incompleteBytes);
         this.bytesForWriters = incompleteBytes / 2;
     }
 
     /** Starts the timer of an endpoint. Messages that have arrived in part may take a quarter of the heap. */
     public static Links start(SocketEndpoint endpoint) {
-        ThreadFactory daemons = task -> {
-            Thread thread = new Thread(task, "crdt4j-sockets");
-            thread.setDaemon(true);
-            return thread;
-        };
-        ExecutorService pool = pool(THREADS, daemons);
-        ExecutorService slow = pool(SLOW_THREADS, daemons);
-        Links links = new Links(endpoint, pool, slow, Runtime.getRuntime().maxMemory() / 4);
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(daemons);
-        links.threads = List.of(timer, pool, slow);
+        Links links = new Links(endpoint, new Workers(THREAD_NAME, THREADS), Runtime.getRuntime().maxMemory() / 4);
         long millis = 1000 / TICKS_A_SECOND;
-        var unused = timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
+        var unused = links.timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
         return links;
-    }
-
-    private static ExecutorService pool(int size, ThreadFactory daemons) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(size, size, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons);
-        pool.allowCoreThreadTimeOut(true);
-        // A socket that closes after the server has stopped must still end its session.
-        pool.setRejectedExecutionHandler(
-                (task, stopped) -> daemons.newThread(task).start());
-        return pool;
     }
 
     /** Returns the link for a socket that has just opened. {@link Link#open} starts its session. */
     public Link link(Wire wire) {
-        Link link = new Link(this, endpoint, wire, executor);
+        Link link = new Link(this, endpoint, wire);
         open.add(link);
         if (closing) {
             link.close(Link.GOING_AWAY, "the server stops");
@@ -107,12 +104,20 @@ public final class Links implements AutoCloseable {
     }
 
     void release(long bytes) {
-        freeBytes.addAndGet(bytes);
+        if (bytes > 0) {
+freeBytes.addAndGet(bytes);
+}
     }
 
-    synchronized void ended(Link link) {
+    void ended(Link link) {
         open.remove(link);
-        notifyAll();
+        noteIfAllEnded();
+    }
+
+    private void noteIfAllEnded() {
+        if (closing && open.isEmpty()) {
+            allEnded.countDown();
+        }
     }
 
     /** Closes all sockets with a code after which clients reconnect, and waits some seconds for their sessions to end. */
@@ -120,22 +125,19 @@ public final class Links implements AutoCloseable {
     public void close() {
         closing = true;
         open.forEach(link -> link.close(Link.GOING_AWAY, "the server stops"));
+        noteIfAllEnded();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSING_SECONDS);
         try {
-            awaitSessions(deadline);
-            threads.forEach(ExecutorService::shutdown);
-            for (ExecutorService stopping : threads) {
-                stopping.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            }
+            boolean unusedEnded = allEnded.await(CLOSING_SECONDS, TimeUnit.SECONDS);
+            timer.shutdown();
+            boolean unused = timer.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
-            threads.forEach(ExecutorService::shutdown);
+            timer.shutdown();
             Thread.currentThread().interrupt();
         }
-    }
-
-    private synchronized void awaitSessions(long deadline) throws InterruptedException {
-        while (!open.isEmpty() && deadline - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        if (executor instanceof Workers workers) {
+            workers.close();
+            workers.awaitEnd(deadline - System.nanoTime());
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CompletableFuture;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,10 +22,10 @@ final class LinkTest {
     private static final int LIMIT = 1 << 20;
 
     private final Queue<Runnable> later = new ArrayDeque<>();
-    private final Queue<Runnable> slow = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
+    private final List<CompletableFuture<Void>> queued = new ArrayList<>();
     private final Links links =
-            new Links((handshake, connection) -> session(handshake.path()), later::add, slow::add, LIMIT);
+            new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
 
     private final class Client implements Wire {
         final List<String> saw = new ArrayList<>();
@@ -50,7 +51,41 @@ final class LinkTest {
         }
     }
 
+    /** A session that handles a message when the test completes its future. Its limit is small until the first one is handled. */
+    private final class Queued implements QueuedSession {
+
+        @Override
+        public int maxMessageBytes() {
+            return !queued.isEmpty() && queued.get(0).isDone() ? LIMIT : 100;
+        }
+
+        @Override
+        public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
+            queued.add(new CompletableFuture<>());
+            return queued.get(queued.size() - 1);
+        }
+
+        @Override
+        public CompletableFuture<Void> enqueueClose() {
+            sessions.add("queued closed");
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void receive(byte[] message) {
+            throw new AssertionError("a link must not wait for this session");
+        }
+
+        @Override
+        public void closed() {
+            throw new AssertionError("a link must not wait for this session");
+        }
+    }
+
     private SocketSession session(String name) {
+        if (name.equals("queued")) {
+            return new Queued();
+        }
         return new SocketSession() {
             @Override
             public int maxMessageBytes() {
@@ -186,17 +221,42 @@ final class LinkTest {
     }
 
     @Test
-    void aSlowMessageWaitsForAnotherThread_butNotForEver() {
+    void aSlowMessageIsLeftToAnotherThread() {
         new Client("newcomer").link.receive(ByteBuffer.allocate(1), true, () -> sessions.add("next"));
-        new Client("newcomer").link.receive(ByteBuffer.allocate(2), true, () -> {});
         assertEquals(List.of(), sessions);
-        slow.remove().run();
+        pass(0);
         assertEquals(List.of("newcomer sent 1", "next"), sessions);
+    }
 
-        sessions.clear();
-        pass(Link.SILENT_SECONDS + 1);
-        slow.remove().run();
-        assertEquals(List.of("newcomer closed", "newcomer closed"), sessions);
+    @Test
+    void aMessageThatIsTooLargeWaitsForTheLoginBeforeIt() {
+        Client ann = new Client("queued");
+        ann.link.receive(ByteBuffer.allocate(10), true, () -> sessions.add("read login"));
+        ann.link.receive(ByteBuffer.allocate(1_000), true, () -> sessions.add("read upload"));
+        pass(2 * Link.SILENT_SECONDS);
+        assertEquals(List.of("read login"), sessions);
+
+        queued.get(0).complete(null);
+        pass(0);
+        assertEquals(List.of("read login", "read upload"), sessions);
+        assertEquals(List.of(), ann.saw);
+    }
+
+    @Test
+    void readingStopsWhileTooMuchIsUnhandled_andALostSocketStillCloses() {
+        Client ann = new Client("queued");
+        ann.link.receive(ByteBuffer.allocate(10), true);
+        queued.get(0).complete(null);
+        ann.link.receive(ByteBuffer.allocate(Receiver.MAX_UNHANDLED_BYTES), true);
+        ann.link.receive(ByteBuffer.allocate(1), true, () -> sessions.add("buffer released"));
+        pass(0);
+        assertEquals(List.of(), sessions);
+
+        ann.link.lost();
+        pass(0);
+        assertEquals(2, queued.size());
+        assertEquals(List.of("buffer released", "queued closed"), sessions);
+        assertEquals(List.of("close 1001"), ann.saw);
     }
 
     @Test

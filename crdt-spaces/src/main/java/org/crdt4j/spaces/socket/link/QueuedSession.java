@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.socket.link;
+
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.socket.SocketSession;
+
+/**
+ * A session with queues of its own, so that the thread of the web server need not wait for the application. A {@link Link} calls these
+ * methods in place of {@link #receive} and {@link #closed}, from one thread at a time.
+ */
+public interface QueuedSession extends SocketSession {
+
+    /**
+     * Adds a message to its queue, and returns a future that completes when the message is handled.
+     *
+     * @param mayRunHere whether the calling thread may handle a message that is usually quick
+     */
+    CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere);
+
+    /** Ends the session after the queued messages, and returns a future that completes then. */
+    CompletableFuture<Void> enqueueClose();
+}

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.socket.link;
+
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.SerialQueue;
+import org.jspecify.annotations.Nullable;
+
+/** The receiving side of a link. It assembles messages, and makes all calls of the session. Thread-safe; its queue owns the state. */
+final class Receiver {
+
+    /** While a {@link QueuedSession} has more than this to handle, nothing more is read from its socket. */
+    static final int MAX_UNHANDLED_BYTES = 256 << 10;
+
+    private static final int OVERHEAD_OF_A_MESSAGE = 200;
+    private static final int TOO_LARGE = 1009;
+    private static final int FAILED = 1011;
+
+    /**
+     * A part of a message.
+     *
+     * @param isAwaited whether the thread of the web server waits until the part is taken
+     * @param next lets the web server read on, and reuse the buffer
+     */
+    record Part(ByteBuffer bytes, boolean isLast, boolean isAwaited, Runnable next) {}
+
+    private final Links links;
+    private final Link link;
+    private final SerialQueue queue;
+    private final Assembly assembly;
+    private @Nullable SocketSession session;
+    private long unhandledBytes;
+
+    /* The part that waits until the session has handled earlier messages. The timer reads this too. */
+    private volatile @Nullable Part paused;
+
+    Receiver(Links links, Link link) {
+        this.links = links;
+        this.link = link;
+        queue = SerialQueue.on(links.executor);
+        assembly = new Assembly(links);
+    }
+
+    void open(SocketEndpoint endpoint, Handshake handshake) {
+        queue.runAndWait(() -> callSession(() -> session = endpoint.open(handshake, link)));
+    }
+
+    void receive(Part part) {
+        if (part.isAwaited) {
+            queue.runAndWait(() -> take(part));
+        } else {
+            queue.executeHereIfIdle(() -> take(part));
+        }
+    }
+
+    /** Returns whether nothing is read from the socket at present, so that a sign of life could not arrive. */
+    boolean isBusy() {
+        return paused != null || !queue.isIdle();
+    }
+
+    private void take(Part part) {
+        SocketSession receiver = session;
+        boolean[] isKept = {false};
+        try {
+            if (receiver != null) {
+                callSession(() -> isKept[0] = !assemble(receiver, part));
+            }
+        } finally {
+            if (!isKept[0]) {
+                readOn(part);
+            }
+        }
+    }
+
+    /* Returns false if the web server must not read on yet. An earlier message may raise the limits, so a refusal waits for it. */
+    private boolean assemble(SocketSession receiver, Part part) {
+        int limit = receiver.maxMessageBytes();
+        boolean fits = (long) assembly.size() + part.bytes.remaining() <= limit;
+        if (unhandledBytes <= MAX_UNHANDLED_BYTES && fits && assembly.add(part.bytes, limit, receiver)) {
+            return !part.isLast || deliver(receiver, part);
+        } else if (unhandledBytes > 0) {
+            paused = part;
+            return false;
+        } else if (fits) {
+            link.close(Link.TRY_LATER, "too many large messages at once");
+        } else {
+            link.close(TOO_LARGE, "a message may have " + limit + " bytes");
+        }
+        return true;
+    }
+
+    private boolean deliver(SocketSession receiver, Part last) {
+        if (receiver instanceof QueuedSession queued) {
+            enqueue(queued);
+        } else if (!last.isAwaited && receiver.isSlow(assembly.message())) {
+            queue.execute(() -> {
+                try {
+                    callSession(() -> handleHere(receiver));
+                } finally {
+                    readOn(last);
+                }
+            });
+            return false;
+        } else {
+            handleHere(receiver);
+        }
+        return true;
+    }
+
+    private void handleHere(SocketSession receiver) {
+        receiver.receive(assembly.message());
+        assembly.clear();
+    }
+
+    private void enqueue(QueuedSession receiver) {
+        byte[] message = assembly.message();
+        CompletableFuture<Void> handled;
+        boolean mayRunHere = links.borrowedThreads.tryAcquire();
+        try {
+            handled = receiver.enqueue(message, mayRunHere);
+        } finally {
+            if (mayRunHere) {
+                links.borrowedThreads.release();
+            }
+        }
+        if (handled.isDone() && !handled.isCompletedExceptionally()) {
+            assembly.clear();
+            return;
+        }
+        long bytes = (long) message.length + OVERHEAD_OF_A_MESSAGE;
+        int reserved = assembly.detach();
+        unhandledBytes += bytes;
+        var unused = handled.whenComplete((done, failure) -> {
+            links.release(reserved);
+            if (failure != null) {
+                fail(failure);
+            }
+            queue.executeHereIfIdle(() -> handled(bytes));
+        });
+    }
+
+    /* This may run within a queue of the session, so the paused part is left to another thread. */
+    private void handled(long bytes) {
+        unhandledBytes -= bytes;
+        if (paused != null) {
+            queue.execute(this::resume);
+        }
+    }
+
+    private void resume() {
+        Part part = paused;
+        paused = null;
+        if (part != null) {
+            take(part);
+        }
+    }
+
+    private void readOn(Part part) {
+        try {
+            part.next.run();
+        } catch (RuntimeException closedMeanwhile) {
+            link.lost();
+        }
+    }
+
+    private void callSession(Runnable call) {
+        if (link.isClosing()) {
+            return;
+        }
+        try {
+            ApplicationCode.run(call);
+        } catch (RuntimeException | Error failure) {
+            fail(failure);
+        } finally {
+            link.pong();
+        }
+    }
+
+    private void fail(Throwable failure) {
+        link.close(FAILED, "the server failed");
+        Links.LOG.log(Level.WARNING, "a session failed; its socket is closed", failure);
+    }
+
+    /** Ends the session and then closes the wire. That happens on another thread, since the caller may be the session. */
+    void end(Runnable closeWire) {
+        queue.execute(() -> {
+            SocketSession ending = session;
+            session = null;
+            assembly.clear();
+            resume();
+            CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
+            try {
+                if (ending instanceof QueuedSession queued) {
+                    ended = queued.enqueueClose();
+                } else if (ending != null) {
+                    ApplicationCode.run(ending::closed);
+                }
+            } finally {
+                closeWire.run();
+                var unused = ended.whenComplete((done, failure) -> links.ended(link));
+            }
+        });
+    }
+}
