@@ -1,38 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.history.Archive;
-import org.crdt4j.spaces.loaded.Caller;
 import java.time.temporal.ChronoUnit;
-import org.crdt4j.spaces.client.Client;
-import org.crdt4j.spaces.socket.ClientNetwork;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.crdt4j.spaces.client.Device;
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.lease.Leases;
-import java.util.List;
-import org.crdt4j.spaces.loaded.LoadedSpaces;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.ReplicaObjects;
-import org.crdt4j.spaces.rights.RightsFetcher;
-import org.crdt4j.spaces.protocol.Secrets;
-import org.crdt4j.spaces.runtime.Settings;
-import org.crdt4j.spaces.host.Signals;
-import org.crdt4j.spaces.snapshot.Snapshots;
-import org.crdt4j.spaces.host.SpaceHost;
-import org.crdt4j.spaces.store.Store;
 import org.crdt4j.replica.Subscription;
-import java.util.function.Supplier;
-import java.util.concurrent.ThreadLocalRandom;
-import org.crdt4j.spaces.threads.Threads;
+import org.crdt4j.spaces.client.Client;
+import org.crdt4j.spaces.client.Device;
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.host.Signals;
+import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.loaded.Upkeep;
 import org.crdt4j.spaces.loaded.Wiring;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.rights.RightsFetcher;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.snapshot.Snapshots;
+import org.crdt4j.spaces.socket.ClientNetwork;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Threads;
+import org.jspecify.annotations.Nullable;
+
 /** Wires the parts of open spaces, starts them and ends them. None of the parts knows this class. Thread-safe. */
 final class Engine {
 
@@ -72,7 +73,8 @@ final class Engine {
         leases = new Leases(store, settings.lease());
         diagnostics = new Diagnostics(settings.onLost(), threads.callbacks);
         spaces = new LoadedSpaces(settings, store, leases, threads, diagnostics, new Wires());
-        host = new SpaceHost(settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
+        host = new SpaceHost(
+                settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
         snapshots = new Snapshots(settings, store, spaces, archive, threads.snapshots, diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, diagnostics);
@@ -141,7 +143,9 @@ final class Engine {
 
         @Override
         public void replaced(String space, Replica before, Replica after) {
-            listening.getOrDefault(space, List.of()).stream().distinct().forEach(each -> each.moveListeners(before, after));
+            listening.getOrDefault(space, List.of()).stream()
+                    .distinct()
+                    .forEach(each -> each.moveListeners(before, after));
         }
 
         @Override
@@ -189,7 +193,6 @@ final class Engine {
             pin.close();
         };
     }
-
 
     /** Waits until all changes are stored, and gives the identity back. */
     void close() {

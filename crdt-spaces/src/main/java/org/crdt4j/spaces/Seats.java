@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.host.SpaceHost;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +12,8 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.host.SpaceHost;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.store.Store;
 
 /** What the server for editors needs of open spaces. Thread-safe. */
@@ -64,11 +64,11 @@ public final class Seats {
     public static final class Seat implements AutoCloseable {
 
         private final SpaceHost host;
-private final LoadedSpace loaded;
+        private final LoadedSpace loaded;
         private final AtomicBoolean isClosed = new AtomicBoolean();
 
         private Seat(SpaceHost host, LoadedSpace loaded) {
-this.host = host;
+            this.host = host;
             this.loaded = loaded;
         }
 

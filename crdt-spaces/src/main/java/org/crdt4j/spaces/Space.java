@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.loaded.Caller;
-import org.crdt4j.spaces.snapshot.Transfer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +26,8 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
 import org.crdt4j.spaces.history.SpaceHistory;
+import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.snapshot.Transfer;
 import org.crdt4j.spaces.sync.SpaceSync;
 
 /**

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.loaded.Caller;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.spaces.loaded.Caller;
 import org.crdt4j.spaces.store.Store;
 
 /**

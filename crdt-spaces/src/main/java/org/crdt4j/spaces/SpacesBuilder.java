@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.runtime.Settings;
-import org.crdt4j.spaces.threads.Threads;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.time.Duration;
@@ -20,8 +17,11 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link Spaces}; see {@link Spaces#builder}. Only the store has to be set. */
@@ -40,7 +40,8 @@ public final class SpacesBuilder {
     private Duration poll = Duration.ofSeconds(1);
     private Duration patience = Duration.ofSeconds(30);
     private @Nullable Duration history;
-    private Consumer<? super LostChangesException> onLost = lost -> Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
+    private Consumer<? super LostChangesException> onLost =
+            lost -> Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
 
     SpacesBuilder(String name) {
         this.name = Store.checkName(Objects.requireNonNull(name, "name"));
@@ -70,8 +71,8 @@ public final class SpacesBuilder {
 
     /** Like {@link #server(URI, Supplier)}, with a network of your choice. */
     public SpacesBuilder server(ClientNetwork network, Supplier<String> tokens) {
-        server = new Engine.Server(
-                Objects.requireNonNull(network, "network"), Objects.requireNonNull(tokens, "tokens"));
+        server =
+                new Engine.Server(Objects.requireNonNull(network, "network"), Objects.requireNonNull(tokens, "tokens"));
         return this;
     }
 
@@ -202,7 +203,7 @@ public final class SpacesBuilder {
         }
         Settings settings = new Settings(
                 name,
- server != null,
+                server != null,
                 memory,
                 idle,
                 lease,

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import java.util.Map;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Map;
 import org.crdt4j.house.CommonRules;
 import org.crdt4j.house.Impurity;
 
@@ -30,7 +30,7 @@ final class HouseRulesTest {
     private static final Map<String, Integer> RANKS = Map.ofEntries(
             Map.entry("threads", 0),
             Map.entry("presence", 0),
-Map.entry("store", 1),
+            Map.entry("store", 1),
             Map.entry("socket", 1),
             Map.entry("cache", 1),
             Map.entry("runtime", 2),
@@ -50,7 +50,10 @@ Map.entry("store", 1),
 
     /** The one exception to the ranks: every package may name these values of the API, which name nothing else of the module. */
     private static final DescribedPredicate<JavaClass> SHARED = DescribedPredicate.describe(
-            "are shared", type -> type.getBaseComponentType().getName().matches(ROOT + "\\.(LostChangesException|SpacesStats)(\\$.*)?"));
+            "are shared",
+            type -> type.getBaseComponentType()
+                    .getName()
+                    .matches(ROOT + "\\.(LostChangesException|SpacesStats)(\\$.*)?"));
 
     @ArchTest
     static final ArchRule dependenciesPointDown = classes()

@@ -92,7 +92,8 @@ final class Editor implements WebSocket.Listener, AutoCloseable {
         for (; length > 0x7F; length >>>= 7) {
             message.put((byte) (length | 0x80));
         }
-        Waiting.forResult(socket.sendBinary(message.put((byte) length).put(payload).flip(), true));
+        Waiting.forResult(
+                socket.sendBinary(message.put((byte) length).put(payload).flip(), true));
     }
 
     @Override

@@ -26,7 +26,9 @@ final class PromisedApi {
         // A public class offers what it inherits, also from an internal superclass.
         Set<String> promised = new HashSet<>();
         types.keySet().stream().filter(name -> !internals.hasType(name)).forEach(name -> {
-            for (String kept = name; types.containsKey(kept); kept = types.get(kept).getSuperName()) {
+            for (String kept = name;
+                    types.containsKey(kept);
+                    kept = types.get(kept).getSuperName()) {
                 promised.add(kept);
             }
         });
@@ -67,7 +69,7 @@ final class PromisedApi {
                     .filter(candidate -> !internals.hasType(candidate))
                     .toArray(String[]::new);
             String generic = signature == null ? null : withoutInternalInterfaces(signature, interfaces);
- super.visit(version, access, name, generic, parent, kept);
+            super.visit(version, access, name, generic, parent, kept);
         }
 
         /** A signature is the type parameters, the superclass and the interfaces. Each parent ends with a semicolon. */

@@ -25,7 +25,15 @@ final class RightsAcrossUpgradesTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"V0_1_0, closed", "V0_1_0, snapshot", "V0_1_0, unforced", "V0_2_0, closed", "V0_2_0, snapshot", "V0_3_0, closed", "V0_3_0, snapshot"})
+    @CsvSource({
+        "V0_1_0, closed",
+        "V0_1_0, snapshot",
+        "V0_1_0, unforced",
+        "V0_2_0, closed",
+        "V0_2_0, snapshot",
+        "V0_3_0, closed",
+        "V0_3_0, snapshot"
+    })
     void rollbackAndSecondUpgrade_keepTheRights(ReleasedVersion version, String how) throws IOException {
         AnyShop old = version.start(AnyShop.class, ShopProgram.class);
         assertEquals(10, old.restock(directory, ""));

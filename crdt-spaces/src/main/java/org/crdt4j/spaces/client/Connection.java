@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.threads.ApplicationCode;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.threads.ApplicationCode;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a client connected and logged in. The client's queue owns it. */

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.threads.GuardedBy;
-import org.crdt4j.spaces.threads.RankedLock;
-import org.crdt4j.spaces.threads.Rank;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +12,8 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Output;
 import org.crdt4j.spaces.sync.Presence;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
 /** The spaces in which a client is present. Thread-safe; what takes or sends frames runs in the client's queue. */
 final class Presences {
@@ -37,20 +36,20 @@ final class Presences {
     }
 
     Presence join(String space, Map<String, String> state) {
-lock.lock();
-try {
-        Map<String, String> copy = checked(state);
-        if (bySpace.size() >= Frame.MAX_PRESENCES && !bySpace.containsKey(space)) {
-            throw new IllegalStateException(
-                    "a client can be present in " + Frame.MAX_PRESENCES + " spaces: close the presence in others");
+        lock.lock();
+        try {
+            Map<String, String> copy = checked(state);
+            if (bySpace.size() >= Frame.MAX_PRESENCES && !bySpace.containsKey(space)) {
+                throw new IllegalStateException(
+                        "a client can be present in " + Frame.MAX_PRESENCES + " spaces: close the presence in others");
+            }
+            OwnPresence presence = bySpace.computeIfAbsent(space, name -> new OwnPresence(name, copy));
+            presence.set(copy);
+            return presence;
+        } finally {
+            lock.unlock();
         }
-        OwnPresence presence = bySpace.computeIfAbsent(space, name -> new OwnPresence(name, copy));
-        presence.set(copy);
-        return presence;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     private static Map<String, String> checked(Map<String, String> state) {
         Map<String, String> copy = Map.copyOf(state);
@@ -146,7 +145,7 @@ lock.unlock();
         @Override
         public void close() {
             lock.lock();
-try {
+            try {
                 if (bySpace.remove(space, this)) {
                     changed.remove(space);
                     client.post(() -> {
@@ -159,8 +158,8 @@ try {
                     });
                 }
             } finally {
-lock.unlock();
-}
+                lock.unlock();
+            }
         }
     }
 }

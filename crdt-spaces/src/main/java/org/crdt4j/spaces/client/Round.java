@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.host.SpaceHost;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Receipt;
@@ -75,7 +75,11 @@ final class Round {
                 int most = client.connection.maxMessageBytes();
                 int wholeBytes = most - FRAME_BYTES - FRAME_BYTES_OF_A_WRITER * version.size();
                 track.parts.addAll(ReplicaLog.of(loaded.replica())
-                        .upload(server, Math.min(PART_BYTES, most / 4), wholeBytes, () -> client.spaces.storedMessages(track.space)));
+                        .upload(
+                                server,
+                                Math.min(PART_BYTES, most / 4),
+                                wholeBytes,
+                                () -> client.spaces.storedMessages(track.space)));
             } else if (client.tracks.hasUnconfirmed(track, version)) {
                 track.refuse(READ_ONLY);
             } else if (!server.covers(version)) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.host.SpaceHost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.threads.GuardedBy;
-import org.crdt4j.spaces.threads.RankedLock;
-import org.crdt4j.spaces.threads.Rank;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +14,9 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 import org.jspecify.annotations.Nullable;
 
 /** What a client knows of one space. The client's queue owns it, except for what is volatile or says otherwise. */
@@ -99,18 +99,18 @@ final class Track {
 
     /** Records a local change. Thread-safe. */
     void edited() {
-statusLock.lock();
-try {
-        edits.incrementAndGet();
-        SyncStatus before = status.get();
-        if (!before.hasUnsent()) {
-            State state = before.state() == State.STORED ? State.SENDING : before.state();
-            status.set(new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason()));
+        statusLock.lock();
+        try {
+            edits.incrementAndGet();
+            SyncStatus before = status.get();
+            if (!before.hasUnsent()) {
+                State state = before.state() == State.STORED ? State.SENDING : before.state();
+                status.set(new SyncStatus(state, true, before.doneBytes(), before.totalBytes(), before.reason()));
+            }
+        } finally {
+            statusLock.unlock();
         }
-    } finally {
-statusLock.unlock();
-}
-}
+    }
 
     /**
      * Tells the application how things stand.
@@ -118,24 +118,24 @@ statusLock.unlock();
      * @param offline why there is no connection; null if there is one
      */
     void publish(@Nullable String offline, boolean isAsking) {
-statusLock.lock();
-try {
-        boolean isUnsent = hasUnsent() || !parts.isEmpty();
-        if (isDenied) {
-            publish(State.DENIED, isUnsent, Rounds.NO_ACCESS);
-        } else if (offline != null || pause != null) {
-            publish(State.OFFLINE, isUnsent, offline != null ? offline : String.valueOf(pause));
-        } else if (refusal != null) {
-            publish(State.REFUSED, isUnsent, refusal);
-        } else if (isUnsent) {
-            publish(State.SENDING, true, "");
-        } else {
-            publish(isAsking || isOutdated || isUnchecked ? State.RECEIVING : State.STORED, false, "");
+        statusLock.lock();
+        try {
+            boolean isUnsent = hasUnsent() || !parts.isEmpty();
+            if (isDenied) {
+                publish(State.DENIED, isUnsent, Rounds.NO_ACCESS);
+            } else if (offline != null || pause != null) {
+                publish(State.OFFLINE, isUnsent, offline != null ? offline : String.valueOf(pause));
+            } else if (refusal != null) {
+                publish(State.REFUSED, isUnsent, refusal);
+            } else if (isUnsent) {
+                publish(State.SENDING, true, "");
+            } else {
+                publish(isAsking || isOutdated || isUnchecked ? State.RECEIVING : State.STORED, false, "");
+            }
+        } finally {
+            statusLock.unlock();
         }
-    } finally {
-statusLock.unlock();
-}
-}
+    }
 
     @GuardedBy("statusLock")
     private void publish(State state, boolean isUnsent, String reason) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
-import org.crdt4j.spaces.host.SpaceHost;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
 

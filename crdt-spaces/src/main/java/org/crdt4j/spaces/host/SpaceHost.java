@@ -1,31 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.host;
 
-import org.crdt4j.spaces.history.Archive;
-import org.crdt4j.spaces.loaded.Caller;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.crdt4j.spaces.snapshot.Copies;
-import org.crdt4j.spaces.log.Entries;
-import org.crdt4j.spaces.store.FencedException;
 import java.util.function.Function;
-import org.crdt4j.spaces.lease.Leases;
-import java.util.List;
-import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.loaded.LoadedSpaces;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.snapshot.Milestones;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.util.function.Predicate;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.snapshot.Copies;
+import org.crdt4j.spaces.snapshot.Milestones;
+import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.Threads;
-import org.crdt4j.causality.VersionVector;
-import org.crdt4j.spaces.LostChangesException.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** The one facade of open spaces for the parts that build on them: the server, the client, the history and the editors. Thread-safe. */
 public final class SpaceHost implements Archive.Host {
@@ -50,7 +50,8 @@ public final class SpaceHost implements Archive.Host {
     private final Signals signals;
     private final Copies copies;
 
-    public SpaceHost(Settings settings, Store store, Leases leases, LoadedSpaces spaces, Threads threads, Signals signals) {
+    public SpaceHost(
+            Settings settings, Store store, Leases leases, LoadedSpaces spaces, Threads threads, Signals signals) {
         this.settings = settings;
         this.store = store;
         this.leases = leases;
@@ -196,9 +197,11 @@ public final class SpaceHost implements Archive.Host {
     public void change(String space, Consumer<Replica> change) {
         Caller.checkOutside("refresh");
         spaces.reader.refresh(space);
-        spaces.await(spaces.confirm(space, () -> spaces.use(space, loaded -> {
-            change.accept(loaded.replica());
-            return true;
-        })));
+        spaces.await(spaces.confirm(
+                space,
+                () -> spaces.use(space, loaded -> {
+                    change.accept(loaded.replica());
+                    return true;
+                })));
     }
 }

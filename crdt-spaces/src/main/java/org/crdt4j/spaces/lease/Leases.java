@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.lease;
 
-import org.crdt4j.spaces.store.StoreException;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
 
 /** The lease of this process. When it has ended, the next caller takes another. Thread-safe. */
 public final class Leases {

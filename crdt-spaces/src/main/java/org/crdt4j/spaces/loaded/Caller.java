@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import org.crdt4j.spaces.cache.Cache;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.crdt4j.spaces.cache.Cache;
 import org.jspecify.annotations.Nullable;
 
 /** The spaces that a thread is using. Not thread-safe: each thread has its own, while it is within a call. */

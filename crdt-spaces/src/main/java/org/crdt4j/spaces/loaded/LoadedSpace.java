@@ -1,20 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import org.crdt4j.spaces.cache.Cache;
-import java.util.function.Consumer;
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.lease.HeldLease;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.log.LogTail;
-import org.crdt4j.spaces.LostChangesException;
-import org.crdt4j.spaces.runtime.Settings;
-import org.crdt4j.spaces.threads.Threads;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.crdt4j.causality.ReplicaId;
@@ -23,11 +15,19 @@ import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Reaction;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.log.LogTail;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.threads.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** A space in memory, under one lease and in one generation: its replica, how far that reflects the log, and what the log lacks. Thread-safe. */

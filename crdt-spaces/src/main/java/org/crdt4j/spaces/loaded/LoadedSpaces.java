@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.crdt4j.spaces.cache.Cache;
-import java.util.concurrent.CompletableFuture;
-import org.crdt4j.spaces.runtime.Diagnostics;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.crdt4j.replica.ReadToken;
+import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.SpacesStats;
+import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
-import java.util.List;
 import org.crdt4j.spaces.log.LogRead;
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.replica.ReadToken;
+import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
-import org.crdt4j.spaces.SpacesStats;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.crdt4j.spaces.threads.Threads;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.crdt4j.spaces.LostChangesException.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** The spaces that are in memory, with the writer and the reader that keep them in step with the store. Thread-safe. */
 public final class LoadedSpaces {
@@ -38,7 +38,8 @@ public final class LoadedSpaces {
     private final Wiring wiring;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    public LoadedSpaces(Settings settings, Store store, Leases leases, Threads threads, Diagnostics diagnostics, Wiring wiring) {
+    public LoadedSpaces(
+            Settings settings, Store store, Leases leases, Threads threads, Diagnostics diagnostics, Wiring wiring) {
         this.settings = settings;
         this.store = store;
         this.leases = leases;
@@ -120,7 +121,6 @@ public final class LoadedSpaces {
                 diagnostics.losses.sum());
     }
 
-
     /** Refuses further calls of the application to the store. Returns false if closing has begun before. */
     public boolean beginClosing() {
         return !isClosed.getAndSet(true);
@@ -158,7 +158,6 @@ public final class LoadedSpaces {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-
     private final class Loader implements Cache.Source<String, LoadedSpace> {
 
         @Override
@@ -192,5 +191,4 @@ public final class LoadedSpaces {
             return Leases.closed();
         }
     }
-
 }

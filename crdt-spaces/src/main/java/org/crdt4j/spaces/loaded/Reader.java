@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import org.crdt4j.spaces.cache.Cache;
-import org.crdt4j.spaces.runtime.Diagnostics;
-import java.util.concurrent.Executor;
-import org.crdt4j.spaces.threads.Jobs;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.store.Store;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.threads.Jobs;
 
 /** Keeps the loaded spaces up to date with the store, and replaces those that are stale. Thread-safe. */
 public final class Reader {
@@ -24,9 +24,9 @@ public final class Reader {
     private final Jobs jobs;
 
     Reader(Store store, Cache<String, LoadedSpace> cache, Writer writer, Executor readers, Diagnostics diagnostics) {
- this.store = store;
- this.cache = cache;
- this.writer = writer;
+        this.store = store;
+        this.cache = cache;
+        this.writer = writer;
         jobs = new Jobs(
                 readers,
                 this::refresh,
@@ -55,7 +55,8 @@ public final class Reader {
         List<LoadedSpace> all = cache.values();
         for (int from = 0; from < all.size(); from += NAMES_OF_A_QUERY) {
             Map<String, LoadedSpace> part = new HashMap<>();
-            all.subList(from, Math.min(all.size(), from + NAMES_OF_A_QUERY)).forEach(each -> part.put(each.name(), each));
+            all.subList(from, Math.min(all.size(), from + NAMES_OF_A_QUERY))
+                    .forEach(each -> part.put(each.name(), each));
             store.heads(part.keySet()).forEach((space, head) -> {
                 LoadedSpace loaded = part.get(space);
                 if (loaded != null && (loaded.isStale() || !head.equals(loaded.head()))) {

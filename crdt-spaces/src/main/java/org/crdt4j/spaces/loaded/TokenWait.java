@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import java.util.concurrent.Executor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Subscription;
@@ -21,13 +21,14 @@ final class TokenWait {
 
     private TokenWait(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
         this.spaces = spaces;
- this.callbacks = callbacks;
+        this.callbacks = callbacks;
         this.space = space;
         this.token = token;
         this.nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
-    static CompletableFuture<Boolean> begin(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
+    static CompletableFuture<Boolean> begin(
+            LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
         Subscription pin = spaces.cache.pin(space);
         TokenWait wait = new TokenWait(spaces, callbacks, space, token, timeout);
         var unused = wait.seen.whenComplete((result, failure) -> pin.close());

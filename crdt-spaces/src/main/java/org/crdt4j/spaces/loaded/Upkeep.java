@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.runtime.Diagnostics;
-import java.util.concurrent.ScheduledExecutorService;
 import org.crdt4j.spaces.runtime.Settings;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /** The work that open spaces do at intervals. Thread-safe. */
 public final class Upkeep {
@@ -28,11 +28,11 @@ public final class Upkeep {
     private long rounds;
 
     public Upkeep(Settings settings, LoadedSpaces spaces, ScheduledExecutorService timer, Diagnostics diagnostics) {
- this.settings = settings;
- cache = spaces.cache;
- reader = spaces.reader;
- this.timer = timer;
- this.diagnostics = diagnostics;
+        this.settings = settings;
+        cache = spaces.cache;
+        reader = spaces.reader;
+        this.timer = timer;
+        this.diagnostics = diagnostics;
     }
 
     public void start() {

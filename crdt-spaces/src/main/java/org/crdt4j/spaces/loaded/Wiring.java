@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import org.crdt4j.spaces.LostChangesException;
 import java.util.Map;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.spaces.LostChangesException;
+
 /** What loaded spaces need from the packages above this one. The methods must be quick, and must not wait for another thread. */
 public interface Wiring {
 

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
-import org.crdt4j.spaces.cache.Cache;
-import java.util.function.Consumer;
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.log.Entries;
-import org.crdt4j.spaces.lease.HeldLease;
-import org.crdt4j.spaces.lease.Leases;
-import org.crdt4j.spaces.runtime.Settings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -18,10 +10,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,13 @@ public final class Writer implements Runnable {
     private long renewAt;
 
     /** Creates the writer. {@code refresh} asks for a space to be read again soon, or replaced if it is stale. */
-    Writer(Settings settings, Leases leases, Cache<String, LoadedSpace> cache, Diagnostics diagnostics, Wiring wiring, Consumer<String> refresh) {
+    Writer(
+            Settings settings,
+            Leases leases,
+            Cache<String, LoadedSpace> cache,
+            Diagnostics diagnostics,
+            Wiring wiring,
+            Consumer<String> refresh) {
         processName = settings.name();
         this.leases = leases;
         this.cache = cache;
@@ -202,8 +207,7 @@ public final class Writer implements Runnable {
             changes.add(new Store.Change(author, Entries.pack(joined)));
         }
         flights.add(new Flight(loaded, batch, bytes));
-        Map<String, byte[]> marks =
-                wiring.marks(loaded.name(), loaded.generation());
+        Map<String, byte[]> marks = wiring.marks(loaded.name(), loaded.generation());
         return new Store.Append(loaded.name(), loaded.generation(), changes, marks);
     }
 

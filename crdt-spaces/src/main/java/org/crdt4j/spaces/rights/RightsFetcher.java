@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.rights;
 
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.log.Entries;
-import java.util.concurrent.Executor;
-import org.crdt4j.spaces.lease.HeldLease;
-import org.crdt4j.spaces.threads.Jobs;
-import org.crdt4j.spaces.lease.Leases;
-import org.crdt4j.spaces.loaded.LoadedSpaces;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.runtime.Settings;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedBoundedCounter;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.Jobs;
 
 /**
  * Reaches the identities that have the rights of a bounded counter. A running process answers requests only while it has the space loaded, so
@@ -50,12 +50,18 @@ public final class RightsFetcher {
     private final Diagnostics diagnostics;
     private final Jobs loads;
 
-    public RightsFetcher(Settings settings, Store store, Leases leases, LoadedSpaces spaces, Executor readers, Diagnostics diagnostics) {
-this.settings = settings;
-this.store = store;
-this.leases = leases;
-this.spaces = spaces;
-this.diagnostics = diagnostics;
+    public RightsFetcher(
+            Settings settings,
+            Store store,
+            Leases leases,
+            LoadedSpaces spaces,
+            Executor readers,
+            Diagnostics diagnostics) {
+        this.settings = settings;
+        this.store = store;
+        this.leases = leases;
+        this.spaces = spaces;
+        this.diagnostics = diagnostics;
         loads = new Jobs(
                 readers,
                 space -> spaces.use(space, loaded -> loaded.replica().digest()), // answers open requests
@@ -85,7 +91,8 @@ this.diagnostics = diagnostics;
     }
 
     private boolean hasEnough(String space, String counter, BigInteger wanted) {
-        return spaces.use(space,
+        return spaces.use(
+                                space,
                                 loaded ->
                                         loaded.replica().boundedCounter(counter).ownRights())
                         .compareTo(wanted)
@@ -100,7 +107,12 @@ this.diagnostics = diagnostics;
             BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
             return all.compareTo(wanted) < 0
                     ? Optional.<Need>empty()
-                    : Optional.of(new Need(space, loaded.generation(), counter, loaded.replica().id(), rights));
+                    : Optional.of(new Need(
+                            space,
+                            loaded.generation(),
+                            counter,
+                            loaded.replica().id(),
+                            rights));
         });
     }
 

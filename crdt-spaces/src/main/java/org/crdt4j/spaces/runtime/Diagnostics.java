@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.runtime;
 
-import org.crdt4j.spaces.LostChangesException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.crdt4j.spaces.LostChangesException;
 import org.jspecify.annotations.Nullable;
 
 /** Counts and logs what happens to open spaces, and tells the application of lost changes. Thread-safe. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import org.crdt4j.spaces.threads.SerialQueue;
-import org.crdt4j.spaces.host.SpaceHost;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -13,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Input;
@@ -25,6 +23,7 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /** What the sessions of one endpoint share: who watches which space, and the news of the store. Thread-safe. */

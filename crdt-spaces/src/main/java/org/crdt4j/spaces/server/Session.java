@@ -1,19 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
-import org.crdt4j.spaces.socket.link.QueuedSession;
-import org.crdt4j.spaces.threads.ApplicationCode;
-import org.crdt4j.spaces.threads.SerialQueue;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
@@ -21,8 +15,10 @@ import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
-import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.socket.link.QueuedSession;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,8 +149,8 @@ final class Session implements QueuedSession {
     }
 
     private void logIn(String newToken) {
-        Rules.User found = authenticate(newToken)
-                .orElseThrow(() -> new Violation("the server does not accept the token"));
+        Rules.User found =
+                authenticate(newToken).orElseThrow(() -> new Violation("the server does not accept the token"));
         setUser(found);
         token = newToken;
         tokenDueAt = 0;
@@ -189,7 +185,8 @@ final class Session implements QueuedSession {
     Access access(String space) {
         return space.equals(Secrets.SPACE) || !isLoggedIn()
                 ? Access.NONE
-                : Objects.requireNonNull(ApplicationCode.call(() -> user().access().apply(space)), "the access rule has returned null");
+                : Objects.requireNonNull(
+                        ApplicationCode.call(() -> user().access().apply(space)), "the access rule has returned null");
     }
 
     Rules.User user() {
@@ -285,7 +282,7 @@ final class Session implements QueuedSession {
         try {
             if (!isOver) {
                 step.run();
-serve();
+                serve();
             }
         } catch (Violation | CorruptDataException refusal) {
             end(VIOLATION, String.valueOf(refusal.getMessage()));

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.crdt4j.spaces.protocol.Frame;
-import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ final class Visitor {
         this.hub = hub;
         this.watch = watch;
         session = watch.session;
-refreshSoon = session.coalescing(this::refresh);
+        refreshSoon = session.coalescing(this::refresh);
     }
 
     void set(Map<String, String> newState) {

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import java.util.ArrayList;
-import java.time.temporal.ChronoUnit;
-import java.util.function.Consumer;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.cache.Replay;
-import org.crdt4j.replica.Replica;
-import org.crdt4j.spaces.runtime.Settings;
+import java.util.function.Consumer;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.replica.Replica;
+import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
+
 /** Builds short-lived replicas from what a store has, for snapshots, exports and the history. Thread-safe. */
 public final class Copies {
 
@@ -63,5 +64,4 @@ public final class Copies {
                     + " that is refused here: " + refused.reason());
         }
     }
-
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import org.crdt4j.spaces.log.LogRead;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
 

@@ -1,26 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import org.crdt4j.spaces.history.Archive;
-import org.crdt4j.spaces.runtime.Diagnostics;
-import org.crdt4j.spaces.log.Entries;
-import java.util.concurrent.Executor;
-import org.crdt4j.spaces.threads.Jobs;
-import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.loaded.LoadedSpaces;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.log.LogTail;
-import org.crdt4j.spaces.runtime.Settings;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import org.crdt4j.causality.VersionVector;
+import java.util.concurrent.Executor;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Replay;
+import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.log.LogTail;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.Jobs;
 
 /**
  * Replaces long logs by snapshots. They are made from the store alone, so any process can make them, and they have exactly the changes up to
@@ -36,17 +31,20 @@ public final class Snapshots {
     private final Diagnostics diagnostics;
     private final Jobs jobs;
 
-    public Snapshots(Settings settings, Store store, LoadedSpaces spaces, Archive archive, Executor executor, Diagnostics diagnostics) {
-this.settings = settings;
-this.store = store;
-this.spaces = spaces;
-copies = new Copies(settings);
-this.archive = archive;
-this.diagnostics = diagnostics;
-        jobs = new Jobs(
-                executor,
-                this::make,
-                failure -> diagnostics.failed("a snapshot cannot be made now", failure));
+    public Snapshots(
+            Settings settings,
+            Store store,
+            LoadedSpaces spaces,
+            Archive archive,
+            Executor executor,
+            Diagnostics diagnostics) {
+        this.settings = settings;
+        this.store = store;
+        this.spaces = spaces;
+        copies = new Copies(settings);
+        this.archive = archive;
+        this.diagnostics = diagnostics;
+        jobs = new Jobs(executor, this::make, failure -> diagnostics.failed("a snapshot cannot be made now", failure));
     }
 
     public void request(String space) {

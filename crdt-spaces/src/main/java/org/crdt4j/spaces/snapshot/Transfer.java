@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import org.crdt4j.spaces.loaded.LoadedSpace;
-import org.crdt4j.spaces.loaded.LoadedSpaces;
-import org.crdt4j.spaces.log.LogRead;
-import org.crdt4j.spaces.runtime.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +9,10 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Refusal;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.loaded.LoadedSpaces;
+import org.crdt4j.spaces.log.LogRead;
+import org.crdt4j.spaces.runtime.Settings;
 
 /** Exports and imports a space. Both go through a replica of their own, so that nothing unconfirmed leaves and nothing is half imported. */
 public final class Transfer {

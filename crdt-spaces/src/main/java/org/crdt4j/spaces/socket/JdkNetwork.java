@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket;
 
-import org.crdt4j.spaces.threads.SerialQueue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Connects by the WebSocket client of the JDK. Thread-safe. */
@@ -109,10 +109,10 @@ final class JdkNetwork implements ClientNetwork {
         void end(WebSocket socket) {
             socket.abort();
             queue.execute(() -> {
-            if (!isOver) {
-                isOver = true;
-                session.closed();
-            }
+                if (!isOver) {
+                    isOver = true;
+                    session.closed();
+                }
             });
         }
     }

@@ -37,7 +37,8 @@ public final class RankedLock extends ReentrantLock {
     /** Checks that the current thread holds no ranked lock, before an action that may wait for any length of time. */
     public static void checkNoneHeld(String action) {
         if (IS_CHECKED && !HELD.get().isEmpty()) {
-            throw new AssertionError(action + " under a lock of rank " + HELD.get().get(0).rank);
+            throw new AssertionError(
+                    action + " under a lock of rank " + HELD.get().get(0).rank);
         }
     }
 

@@ -33,7 +33,8 @@ final class Logs {
     private static final int PART_BYTES = 32 << 20;
 
     /* For PostgreSQL, which cannot send a value above 512 MiB in one row. Each row has a part, its offset and the length of the whole. */
-    private static final String READ_IN_PARTS = """
+    private static final String READ_IN_PARTS =
+            """
             select generation, pos, tag, author, substring(data from start + 1 for {part}), kind, start, octet_length(data)
             from ({read}) log (generation, pos, tag, author, data, kind),
                 generate_series(0, coalesce(octet_length(data), 0), {part}) start
@@ -101,8 +102,7 @@ final class Logs {
         return switch (row.getInt(6)) {
             case 0 -> head(row);
             case 1 -> new Snapshot(row.getLong(2), data);
-            default ->
-                new Entry(row.getLong(2), Instant.ofEpochMilli(row.getLong(3)), row.getString(4), data);
+            default -> new Entry(row.getLong(2), Instant.ofEpochMilli(row.getLong(3)), row.getString(4), data);
         };
     }
 

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.crdt4j.spaces.store.Store.Append;
-import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Log;
 import org.jspecify.annotations.Nullable;
@@ -213,8 +209,10 @@ final class Postgres implements Dialect {
                     ? commitAndNotifyTogether(append, pieces)
                     : commitThenNotify(append, pieces);
         } catch (SQLException failure) {
-            if (PostgresLineage.isRefusal(failure) && !transaction(this::lineage).equals(claim.lineage())) {
-                return null; // the server has allowed the functions of the lineage when the lease was taken, and refuses them now
+            if (PostgresLineage.isRefusal(failure)
+                    && !transaction(this::lineage).equals(claim.lineage())) {
+                return null; // the server has allowed the functions of the lineage when the lease was taken, and
+                // refuses them now
             }
             throw failure;
         }
@@ -260,7 +258,9 @@ final class Postgres implements Dialect {
         Object names = spaces.toArray(String[]::new);
         String sql = "select generation, pos, tag, space from crdt_space where space = any (?::text[])";
         Map<String, Head> heads = new HashMap<>();
-        read(Session.sizeOf(names), session -> session.query(sql, row -> Map.entry(row.getString(4), Logs.head(row)), names))
+        read(
+                        Session.sizeOf(names),
+                        session -> session.query(sql, row -> Map.entry(row.getString(4), Logs.head(row)), names))
                 .forEach(each -> heads.put(each.getKey(), each.getValue()));
         return heads;
     }
@@ -268,7 +268,8 @@ final class Postgres implements Dialect {
     @Override
     public boolean snapshot(String space, Head head, byte[] data) throws SQLException {
         return statement(
-                data.length, session -> session.update(SNAPSHOT, space, head.generation(), head.position(), head.tag(), data) == 1);
+                data.length,
+                session -> session.update(SNAPSHOT, space, head.generation(), head.position(), head.tag(), data) == 1);
     }
 
     @Override

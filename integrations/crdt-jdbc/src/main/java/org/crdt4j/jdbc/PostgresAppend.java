@@ -81,7 +81,8 @@ final class PostgresAppend {
             String alone = APPEND.replace("{lineage}", lineage.prefix());
             return new Sql(
                     alone,
-                    "begin isolation level read committed; " + alone + "; commit; select -1, (" + Notifier.NOTIFY + "), 0");
+                    "begin isolation level read committed; " + alone + "; commit; select -1, (" + Notifier.NOTIFY
+                            + "), 0");
         }
     }
 

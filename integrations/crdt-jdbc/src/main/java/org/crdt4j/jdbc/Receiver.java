@@ -14,7 +14,8 @@ import org.postgresql.PGNotification;
 final class Receiver {
     private static final int STEP_MILLIS = 200;
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final String CONSEQUENCE = ", so changes of other processes arrive late, and their signals not at all.";
+    private static final String CONSEQUENCE =
+            ", so changes of other processes arrive late, and their signals not at all.";
 
     /** Why listening has ended, if not by a failure. */
     private enum End {
@@ -78,8 +79,10 @@ final class Receiver {
                     return;
                 }
                 pause = pauses.afterYielding();
-                warnOnce("The pool has no connection to spare for listening" + CONSEQUENCE
-                        + " Enlarge it, or use JdbcStore.of(pool, listening).", null);
+                warnOnce(
+                        "The pool has no connection to spare for listening" + CONSEQUENCE
+                                + " Enlarge it, or use JdbcStore.of(pool, listening).",
+                        null);
             } catch (SQLException | RuntimeException failure) {
                 if (connected || closing.getCount() == 0) {
                     Listeners.LOG.log(Level.DEBUG, "the connection for listening has ended", failure);
@@ -144,8 +147,10 @@ final class Receiver {
                 pinged = now;
                 deliver(connection.getNotifications(), channel);
                 if (isProbeMissing) {
-                    warnOnce("The connection for listening receives no notifications" + CONSEQUENCE
-                            + " It must lead to the same database as the pool, without a pooler.", null);
+                    warnOnce(
+                            "The connection for listening receives no notifications" + CONSEQUENCE
+                                    + " It must lead to the same database as the pool, without a pooler.",
+                            null);
                 }
             }
         }

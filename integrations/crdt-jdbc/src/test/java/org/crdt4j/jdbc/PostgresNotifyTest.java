@@ -10,45 +10,25 @@ import static org.crdt4j.jdbc.Fixtures.source;
 import static org.crdt4j.jdbc.Fixtures.value;
 import static org.crdt4j.jdbc.Fixtures.write;
 import static org.crdt4j.jdbc.testing.PostgresCluster.execute;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.crdt4j.jdbc.testing.PostgresCluster;
-import org.crdt4j.spaces.Space;
-import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.store.Store.Append;
-import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Lease;
-import org.crdt4j.spaces.store.Store.Log;
 import org.crdt4j.spaces.store.StoreException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Notifications are only hints. They must neither delay nor fail a commit, and their absence is reported. */
@@ -98,8 +78,10 @@ final class PostgresNotifyTest {
     @Test
     void halfFullQueue_getsNoNotifications_andCommitsGoOn() throws FencedException {
         Logged log = fixtures.closing(new Logged());
-        execute(url, "create table queue (usage float8); insert into queue values (0); create function"
-                + " pg_notification_queue_usage() returns float8 language sql as 'select usage from queue'");
+        execute(
+                url,
+                "create table queue (usage float8); insert into queue values (0); create function"
+                        + " pg_notification_queue_usage() returns float8 language sql as 'select usage from queue'");
         Store store = fixtures.direct(url + ",pg_catalog");
         Heard heard = Heard.on(fixtures.direct(url));
         Lease lease = store.lease(LONG);
@@ -121,8 +103,10 @@ final class PostgresNotifyTest {
 
     @Test
     void notifyThatFails_leavesAtMostOneCommitInDoubt() throws FencedException {
-        execute(url, "create table broken (); create function pg_notify(text, text) returns void language plpgsql as"
-                + " $$ begin assert not exists (select from broken); end $$");
+        execute(
+                url,
+                "create table broken (); create function pg_notify(text, text) returns void language plpgsql as"
+                        + " $$ begin assert not exists (select from broken); end $$");
         Store store = fixtures.pooled(url + ",pg_catalog");
         Lease lease = store.lease(LONG);
         write(lease, "s", "a");

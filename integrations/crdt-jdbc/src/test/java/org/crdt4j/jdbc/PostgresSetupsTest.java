@@ -2,39 +2,21 @@
 package org.crdt4j.jdbc;
 
 import static org.crdt4j.jdbc.Fixtures.LONG;
-import static org.crdt4j.jdbc.Fixtures.await;
 import static org.crdt4j.jdbc.Fixtures.bytes;
 import static org.crdt4j.jdbc.Fixtures.changes;
-import static org.crdt4j.jdbc.Fixtures.inBackground;
 import static org.crdt4j.jdbc.Fixtures.source;
-import static org.crdt4j.jdbc.Fixtures.value;
 import static org.crdt4j.jdbc.Fixtures.write;
 import static org.crdt4j.jdbc.testing.PostgresCluster.execute;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.zaxxer.hikari.HikariDataSource;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.crdt4j.jdbc.testing.PostgresCluster;
-import org.crdt4j.spaces.Space;
-import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Append;
@@ -42,13 +24,10 @@ import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Lease;
 import org.crdt4j.spaces.store.Store.Log;
-import org.crdt4j.spaces.store.StoreException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Search paths, rights and limits of PostgreSQL as operators and managed services set them up. */
@@ -85,8 +64,10 @@ final class PostgresSetupsTest {
     @Test
     void userWhoMayNotCreateTables_findsThoseOfAMigrationInTheSearchPath() throws FencedException {
         write(fixtures.direct(url).lease(LONG), "s", "a");
-        execute(url, "create role migrated; grant usage on schema " + schema() + " to migrated;"
-                + " grant all on all tables in schema " + schema() + " to migrated");
+        execute(
+                url,
+                "create role migrated; grant usage on schema " + schema() + " to migrated;"
+                        + " grant all on all tables in schema " + schema() + " to migrated");
         String path = url.replace("currentSchema=", "currentSchema=public,") + "&options=-c%20role=migrated";
         execute(url, "revoke create on schema public from public");
         assertEquals(List.of("a"), changes(fixtures.direct(path), "s"));
@@ -108,7 +89,8 @@ final class PostgresSetupsTest {
 
         address.setUrl(url.replace(PostgresCluster.shared().address(), standby.address()) + ",pg_catalog");
 
-        assertTrue(assertThrows(FencedException.class, () -> write(second, "s", "late")).restored());
+        assertTrue(assertThrows(FencedException.class, () -> write(second, "s", "late"))
+                .restored());
         assertNotEquals(second.identity(), store.lease(LONG).identity());
         assertEquals(List.of("a", "b"), changes(store, "s"));
     }
@@ -132,14 +114,17 @@ final class PostgresSetupsTest {
         new SplittableRandom(1).nextBytes(twoParts);
         byte[] exactlyOnePart = new byte[32 << 20];
         store.snapshot("s", write(lease, "s", "a"), twoParts);
-        lease.append(List.of(new Append("s", 0, List.of(new Change("ann", exactlyOnePart), new Change("", bytes(""))))));
+        lease.append(List.of(
+                new Append("s", 0, List.of(new Change("ann", exactlyOnePart), new Change("", bytes(""))))));
         Head head = write(lease, "s", "last");
 
         Log log = new PoolConnections(source(url)).use(false, session -> Logs.readInParts(session, "s", 0));
 
         assertEquals(head, log.head());
         assertArrayEquals(twoParts, log.snapshot().data());
-        assertEquals(List.of("ann", "", "test"), log.entries().stream().map(Store.Entry::author).toList());
+        assertEquals(
+                List.of("ann", "", "test"),
+                log.entries().stream().map(Store.Entry::author).toList());
         assertArrayEquals(exactlyOnePart, log.entries().get(0).data());
         assertArrayEquals(bytes(""), log.entries().get(1).data());
         assertArrayEquals(bytes("last"), log.entries().get(2).data());
@@ -166,14 +151,18 @@ final class PostgresSetupsTest {
         Store store = fixtures.direct(url);
         Map<String, byte[]> marks = Map.of("m", new byte[500_000_001]);
         assertThrows(IllegalArgumentException.class, () -> store.mark("s", 0, "m", null, marks));
-        assertThrows(IllegalArgumentException.class, () -> store.lease(LONG).append(List.of(new Append("s", 0, List.of(), marks))));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> store.lease(LONG).append(List.of(new Append("s", 0, List.of(), marks))));
         assertEquals(List.of(), store.marks("s", "", "", 9));
     }
 
     /** Hides a function behind one that fails, for connections that name {@code pg_catalog} last. */
     private void refuseWalFunctions() {
-        execute(url, "create function pg_current_wal_lsn() returns pg_lsn language plpgsql as"
-                + " $$ begin raise object_not_in_prerequisite_state; end $$");
+        execute(
+                url,
+                "create function pg_current_wal_lsn() returns pg_lsn language plpgsql as"
+                        + " $$ begin raise object_not_in_prerequisite_state; end $$");
     }
 
     private String schema() {

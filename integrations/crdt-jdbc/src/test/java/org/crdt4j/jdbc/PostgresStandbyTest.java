@@ -5,14 +5,11 @@ import static org.crdt4j.jdbc.Fixtures.LONG;
 import static org.crdt4j.jdbc.Fixtures.await;
 import static org.crdt4j.jdbc.Fixtures.bytes;
 import static org.crdt4j.jdbc.Fixtures.changes;
-import static org.crdt4j.jdbc.Fixtures.inBackground;
 import static org.crdt4j.jdbc.Fixtures.source;
 import static org.crdt4j.jdbc.Fixtures.value;
 import static org.crdt4j.jdbc.Fixtures.write;
 import static org.crdt4j.jdbc.testing.PostgresCluster.execute;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,28 +19,16 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.crdt4j.jdbc.testing.PostgresCluster;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.store.Store.Append;
-import org.crdt4j.spaces.store.Store.Change;
-import org.crdt4j.spaces.store.Store.Head;
 import org.crdt4j.spaces.store.Store.Lease;
-import org.crdt4j.spaces.store.Store.Log;
 import org.crdt4j.spaces.store.StoreException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -155,7 +140,9 @@ final class PostgresStandbyTest {
         PostgresCluster standby = fixtures.closing(PostgresCluster.shared().standby());
         String address = url.replace(PostgresCluster.shared().address(), standby.address());
         execute(address, "select pg_wal_replay_pause()");
-        await("the standby pauses", () -> value(address, "select pg_get_wal_replay_pause_state()").equals("paused"));
+        await(
+                "the standby pauses",
+                () -> value(address, "select pg_get_wal_replay_pause_state()").equals("paused"));
         return address;
     }
 }

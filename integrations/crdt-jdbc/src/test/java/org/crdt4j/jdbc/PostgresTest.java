@@ -257,7 +257,10 @@ final class PostgresTest {
         long holderToken = Long.parseLong(value(url, "select life from crdt_identity"));
         Dialect delayed = new Postgres(new PoolConnections(source(url)), new Notifications());
         List<Append> batch = List.of(new Append("s", 0, List.of(new Change("", bytes("late")))));
-        assertNull(delayed.append(new Dialect.Claim(lease.identity(), holderToken, value(url, "select lineage from crdt_identity"), 0, 1), batch, 7));
+        assertNull(delayed.append(
+                new Dialect.Claim(lease.identity(), holderToken, value(url, "select lineage from crdt_identity"), 0, 1),
+                batch,
+                7));
         write(lease, "s", "c");
         assertEquals(List.of("a", "b", "c"), changes(store, "s"));
     }

@@ -1,23 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.socket.link;
 
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
-import org.crdt4j.spaces.threads.Workers;
 import java.lang.System.Logger.Level;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.spaces.socket.SocketEndpoint;
+import org.crdt4j.spaces.threads.Workers;
 
 /** The open WebSockets of one endpoint, with the timer and the memory that they share. Thread-safe. */
 public final class Links implements AutoCloseable {
@@ -71,7 +66,10 @@ public final class Links implements AutoCloseable {
 
     /** Starts the timer of an endpoint. Messages that have arrived in part may take a quarter of the heap. */
     public static Links start(SocketEndpoint endpoint) {
-        Links links = new Links(endpoint, new Workers(THREAD_NAME, THREADS), Runtime.getRuntime().maxMemory() / 4);
+        Links links = new Links(
+                endpoint,
+                new Workers(THREAD_NAME, THREADS),
+                Runtime.getRuntime().maxMemory() / 4);
         long millis = 1000 / TICKS_A_SECOND;
         var unused = links.timer.scheduleWithFixedDelay(links::tick, millis, millis, TimeUnit.MILLISECONDS);
         return links;
@@ -105,8 +103,8 @@ public final class Links implements AutoCloseable {
 
     void release(long bytes) {
         if (bytes > 0) {
-freeBytes.addAndGet(bytes);
-}
+            freeBytes.addAndGet(bytes);
+        }
     }
 
     void ended(Link link) {

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.concurrent.CompletableFuture;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,7 @@ final class LinkTest {
     private final Queue<Runnable> later = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
     private final List<CompletableFuture<Void>> queued = new ArrayList<>();
-    private final Links links =
-            new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
+    private final Links links = new Links((handshake, connection) -> session(handshake.path()), later::add, LIMIT);
 
     private final class Client implements Wire {
         final List<String> saw = new ArrayList<>();
