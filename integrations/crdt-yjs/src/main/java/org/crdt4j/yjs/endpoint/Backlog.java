@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a slow browser has not received. Its size depends on the number of clients, not of messages. Guarded by its outlet. */
+/** What a slow browser has not received. Its size depends on the number of clients, not of messages. The queue of its sender owns it. */
 final class Backlog {
 
     /* Browsers also remove a user after 30 seconds without a message. */
@@ -22,7 +22,7 @@ final class Backlog {
     boolean asks;
 
     /** The number of stored updates that are not acknowledged yet. */
-    int receipts;
+    int acknowledgements;
 
     final Map<Long, ClientState> presence = new HashMap<>();
 

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock increases with each new state of the client
  * @param json the state as JSON; {@code null} when the user has left
- * @param sender null if it comes from another node of a replica
+ * @param origin null if it comes from another node of a replica
  */
-record ClientState(long clock, String json, @Nullable Sender sender) {
+record ClientState(long clock, String json, @Nullable Origin origin) {
 
     /** The user whose connection has sent a state. */
-    record Sender(@Nullable Object user, boolean isWriter) {}
+    record Origin(@Nullable Object user, boolean isWriter) {}
 
     static final ClientState UNKNOWN = new ClientState(0, "null");
 
@@ -36,18 +36,18 @@ record ClientState(long clock, String json, @Nullable Sender sender) {
      * clock.
      */
     ClientState gone() {
-        return new ClientState(clock, UNKNOWN.json, sender);
+        return new ClientState(clock, UNKNOWN.json, origin);
     }
 
-    ClientState from(Sender newSender) {
-        return new ClientState(clock, json, newSender);
+    ClientState from(Origin newOrigin) {
+        return new ClientState(clock, json, newOrigin);
     }
 
     /** A reader cannot speak for other users, nor for those who are not known here. */
     boolean mayReplace(ClientState before) {
-        return sender == null
-                || sender.isWriter
-                || (before.sender != null && Objects.equals(sender.user, before.sender.user));
+        return origin == null
+                || origin.isWriter
+                || (before.origin != null && Objects.equals(origin.user, before.origin.user));
     }
 
     boolean isNewerThan(ClientState before) {

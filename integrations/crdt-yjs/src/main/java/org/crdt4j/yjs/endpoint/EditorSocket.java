@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
-import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.socket.link.QueuedSession;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The WebSocket of a browser. Its first message tells the protocol: y-websocket begins with a sync message, the byte 0, and Hocuspocus with the
  * length of a name.
+ *
+ * <p>The web server calls it from one thread at a time. That thread only finds the document of a message. Each document has a queue of its own,
+ * so one that waits for the application delays no other.
  */
-final class EditorSocket implements SocketSession {
+final class EditorSocket implements QueuedSession {
 
     /* Above this, a browser counts as slow. */
     private static final int READY_BYTES = 256 << 10;
@@ -28,8 +34,11 @@ final class EditorSocket implements SocketSession {
     private final SocketConnection connection;
     private final long openedAt;
 
+    /* Runs the documents one at a time, while none is granted and the threads for such sockets are used up. */
+    private final SerialQueue firstRequests;
+
     /* at most one is set */
-    private @Nullable Visit single;
+    private @Nullable Single single;
     private @Nullable HocuspocusSocket shared;
 
     EditorSocket(YEditors editors, Handshake handshake, SocketConnection connection) {
@@ -37,6 +46,7 @@ final class EditorSocket implements SocketSession {
         this.handshake = handshake;
         this.connection = connection;
         this.openedAt = editors.rooms.nanoTime.getAsLong();
+        this.firstRequests = SerialQueue.on(editors.workers);
     }
 
     static boolean isReady(SocketConnection connection) {
@@ -47,14 +57,14 @@ final class EditorSocket implements SocketSession {
     @Override
     public int maxMessageBytes() {
         YLimits limits = editors.rooms.limits;
-        return editors.strangers.contains(this)
+        return isStranger()
                 ? Math.min(limits.messageBytes(), limits.metadataBytes() + ENVELOPE_BYTES)
                 : limits.messageBytes();
     }
 
     @Override
     public boolean mayWrite() {
-        return shared != null ? shared.mayWrite() : single != null && single.mayWrite();
+        return shared != null ? shared.mayWrite() : single != null && single.document.mayWrite();
     }
 
     @Override
@@ -64,33 +74,85 @@ final class EditorSocket implements SocketSession {
 
     @Override
     public void receive(byte[] message) {
-        if (!isReady(connection) && editors.strangers.contains(this)) { // it could fill the heap with refusals
-            connection.close(YSession.RECONNECT, "the refusals are not read");
-            return;
-        }
-        try {
-            if (single == null && shared == null) {
-                begin(new ByteInput(message).octet());
-            }
-            if (shared != null) {
-                shared.receive(message);
-            } else if (single != null) {
-                ByteInput in = new ByteInput(message);
-                single.receive(in.number(), in);
-            }
-        } catch (CorruptDataException invalid) {
-            connection.close(YSession.INVALID, String.valueOf(invalid.getMessage()));
+        Task task = route(message);
+        if (task != null) {
+            task.queue().runAndWait(() -> run(task));
         }
     }
 
-    private void begin(int firstByte) {
-        if (firstByte != Messages.SYNC) {
-            shared = new HocuspocusSocket(editors, handshake, connection, () -> editors.strangers.remove(this));
-            return;
+    @Override
+    public CompletableFuture<Void> enqueue(byte[] message, boolean mayRunHere) {
+        Task task = route(message);
+        return task == null
+                ? CompletableFuture.completedFuture(null)
+                : task.queue().submit(() -> run(task), mayRunHere && !task.isSlow());
+    }
+
+    private @Nullable Task route(byte[] message) {
+        if (!isReady(connection) && isStranger()) { // it could fill the heap with refusals
+            connection.close(YSession.RECONNECT, "the refusals are not read");
+            return null;
         }
+        try {
+            if (single != null) {
+                return single.taskFor(message, false);
+            } else if (shared == null && new ByteInput(message).octet() == Messages.SYNC) {
+                single = new Single();
+                return single.taskFor(message, true);
+            } else if (shared == null) {
+                shared = new HocuspocusSocket(editors, handshake, connection, this::execute, this::admit);
+            }
+            return shared.route(message);
+        } catch (CorruptDataException invalid) {
+            refuse(invalid);
+            return null;
+        }
+    }
+
+    private void run(Task task) {
+        try {
+            task.action().run();
+        } catch (CorruptDataException invalid) {
+            refuse(invalid);
+        }
+    }
+
+    private void refuse(CorruptDataException invalid) {
+        connection.close(YSession.INVALID, String.valueOf(invalid.getMessage()));
+    }
+
+    private boolean isStranger() {
+        return editors.strangers.contains(this);
+    }
+
+    private void admit() {
         editors.strangers.remove(this);
-        single = new Visit(editors, handshake.path(), handshake, Protocol.Y_WEBSOCKET, new Whole());
-        single.authenticate(handshake.parameter("token").orElse(""));
+    }
+
+    /*
+     * Runs the queue of a document. A slow access function keeps a thread for each document that it is asked about. So sockets without a grant
+     * share a budget of threads, and beyond it each of them has only one.
+     */
+    private void execute(Runnable turn) {
+        if (!isStranger()) {
+            editors.workers.execute(turn);
+        } else if (editors.threadsOfStrangers.tryAcquire()) {
+            editors.workers.execute(() -> {
+                try {
+                    turn.run();
+                } finally {
+                    editors.threadsOfStrangers.release();
+                }
+            });
+        } else {
+            firstRequests.execute(() -> {
+                if (isStranger()) {
+                    turn.run();
+                } else {
+                    editors.workers.execute(turn);
+                }
+            });
+        }
     }
 
     /** Closes the socket if it has not been granted any document in time. */
@@ -103,16 +165,45 @@ final class EditorSocket implements SocketSession {
 
     @Override
     public void closed() {
-        editors.strangers.remove(this);
-        if (shared != null) {
-            shared.closed();
-        } else if (single != null) {
-            single.close();
-        }
+        closingTasks().forEach(task -> task.queue().runAndWait(task.action()));
     }
 
-    /** The socket as the channel of its only document. */
-    private final class Whole implements Visit.Channel {
+    @Override
+    public CompletableFuture<Void> enqueueClose() {
+        return CompletableFuture.allOf(closingTasks().stream()
+                .map(task -> task.queue().submit(task.action(), true))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private List<Task> closingTasks() {
+        editors.strangers.remove(this);
+        if (single != null) {
+            return List.of(new Task(single.queue, false, single.document::close));
+        }
+        return shared == null ? List.of() : shared.closingTasks();
+    }
+
+    /** The socket of y-websocket, which carries one document. */
+    private final class Single implements DocumentConnection.Channel {
+
+        final SerialQueue queue = SerialQueue.on(editors.workers);
+        final DocumentConnection document =
+                new DocumentConnection(editors, handshake.path(), handshake, Protocol.Y_WEBSOCKET, this, queue);
+
+        Task taskFor(byte[] message, boolean isFirst) {
+            return new Task(queue, isFirst, () -> {
+                if (isFirst) {
+                    document.authenticate(handshake.parameter("token").orElse(""));
+                }
+                ByteInput in = new ByteInput(message);
+                document.receive(in.number(), in);
+            });
+        }
+
+        @Override
+        public void granted(YAccess access) {
+            admit();
+        }
 
         @Override
         public void send(byte[] message) {

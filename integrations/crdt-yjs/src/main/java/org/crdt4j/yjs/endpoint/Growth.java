@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
@@ -18,8 +19,8 @@ final class Growth {
     private final ReplicatedYDocument document;
     private final int limit;
 
-    /* guarded by this: the bytes that are accepted before the next measurement */
-    private long allowance;
+    /* the bytes that are accepted before the next measurement */
+    private final AtomicLong allowance = new AtomicLong();
 
     Growth(ReplicatedYDocument document, int limit) {
         this.document = document;
@@ -36,7 +37,9 @@ final class Growth {
         if (writers > MAX_WRITERS && document.read(present -> present.isNews(update))) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
         }
-        if (take(update.length) || writers == 0 || !document.read(present -> present.isNews(update))) {
+        if (allowance.addAndGet(-update.length) >= 0
+                || writers == 0
+                || !document.read(present -> present.isNews(update))) {
             return true;
         }
         byte[] present = document.read(YDocument::encode);
@@ -47,14 +50,7 @@ final class Growth {
         if (after > limit) {
             return false;
         }
-        synchronized (this) {
-            allowance = limit - after + limit / TOLERANCE;
-        }
+        allowance.set(limit - after + limit / TOLERANCE);
         return true;
-    }
-
-    private synchronized boolean take(int bytes) {
-        allowance -= bytes;
-        return allowance >= 0;
     }
 }

@@ -3,14 +3,17 @@ package org.crdt4j.yjs.endpoint;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The documents on the socket of a Hocuspocus provider. Each message begins with an address: the name of a document, perhaps followed by NUL
@@ -34,23 +37,33 @@ final class HocuspocusSocket {
     private final YEditors editors;
     private final Handshake handshake;
     private final SocketConnection connection;
+    private final Executor executor;
     private final Runnable admitted;
-    private final Map<String, Address> open = new ConcurrentHashMap<>();
+
+    /* An address stays until its queue is idle, so that a document that is closed and opened again keeps the order of its messages. */
+    private final Map<String, Address> addresses = new HashMap<>();
 
     /* Stateless messages that came before the token. Other messages need not be kept: after its token a provider synchronises again. */
     private final List<Early> early = new ArrayList<>();
     private long earlyBytes;
 
-    /** @param admitted called when a document is granted */
-    HocuspocusSocket(YEditors editors, Handshake handshake, SocketConnection connection, Runnable admitted) {
+    /**
+     * Creates a socket without documents.
+     *
+     * @param executor runs the queues of the documents
+     * @param admitted called when a document is granted
+     */
+    HocuspocusSocket(
+            YEditors editors, Handshake handshake, SocketConnection connection, Executor executor, Runnable admitted) {
         this.editors = editors;
         this.handshake = handshake;
         this.connection = connection;
+        this.executor = executor;
         this.admitted = admitted;
     }
 
     boolean mayWrite() {
-        return open.values().stream().anyMatch(address -> address.visit.mayWrite());
+        return addresses.values().stream().anyMatch(Address::mayWrite);
     }
 
     /** Returns whether a message is for the access function or the listener for stateless messages. */
@@ -65,9 +78,11 @@ final class HocuspocusSocket {
         }
     }
 
-    void receive(byte[] message) {
+    /** Returns what has to be done for a message; null if there is nothing. */
+    @Nullable
+    Task route(byte[] message) {
         if (message.length == 1 && (message[0] == PING || message[0] == PONG)) {
-            return;
+            return null;
         }
         ByteInput in = new ByteInput(message);
         String name = in.string();
@@ -75,21 +90,21 @@ final class HocuspocusSocket {
             throw ByteInput.corrupt("an address of more than " + LONGEST_ADDRESS + " characters");
         }
         long kind = in.number();
-        Address address = open.get(name);
+        Address address = addresses.get(name);
         if (kind == Messages.AUTHENTICATION) {
             if (in.number() != TOKEN) {
                 throw ByteInput.corrupt("an authentication message without a token");
             }
-            authenticate(address == null ? new Address(name) : address, in.string());
-        } else if (address == null) {
+            return authenticate(address == null ? new Address(name) : address, in.string());
+        } else if (address == null || !address.isOpen()) {
             if (kind == Messages.STATELESS) {
                 keep(new Early(name, in.string()));
             }
+            return null;
         } else if (kind == Messages.CLOSE) {
-            address.leave();
-        } else {
-            address.visit.receive(kind, in);
+            return address.leave();
         }
+        return new Task(address.queue, kind == Messages.STATELESS, () -> address.receive(kind, in));
     }
 
     private void keep(Early message) {
@@ -103,42 +118,99 @@ final class HocuspocusSocket {
         return (long) BYTES_OF_AN_EARLY_MESSAGE + message.address.length() + message.text.length();
     }
 
-    private void authenticate(Address address, String token) {
+    private List<Early> takeEarly(String address) {
+        List<Early> taken = early.stream()
+                .filter(message -> message.address.equals(address))
+                .toList();
+        early.removeIf(message -> message.address.equals(address));
+        earlyBytes -= taken.stream().mapToLong(HocuspocusSocket::bytesOf).sum();
+        return taken;
+    }
+
+    private Task authenticate(Address address, String token) {
+        List<Early> texts = takeEarly(address.name);
         int limit = editors.rooms.limits.documentsPerSocket();
-        if (open.putIfAbsent(address.name, address) == null && open.size() > limit) {
-            address.close(YSession.FORBIDDEN, "more than " + limit + " documents on one socket");
-        } else {
-            address.visit.authenticate(
-                    token.isEmpty() ? handshake.parameter("token").orElse("") : token);
+        if (!address.isOpen()) {
+            addresses.values().removeIf(each -> each.queue.isIdle() && !each.isOpen());
+            if (addresses.values().stream().filter(Address::isOpen).count() >= limit) {
+                return new Task(
+                        address.queue,
+                        false,
+                        () -> address.close(YSession.FORBIDDEN, "more than " + limit + " documents on one socket"));
+            }
+            addresses.put(address.name, address);
+            address.hasLeft = false;
         }
-        for (Early message : early) {
-            if (message.address.equals(address.name)) {
-                earlyBytes -= bytesOf(message);
-                address.visit.receive(
+        return new Task(address.queue, true, () -> {
+            address.authenticate(token.isEmpty() ? handshake.parameter("token").orElse("") : token);
+            for (Early message : texts) {
+                address.receive(
                         Messages.STATELESS,
                         new ByteInput(new ByteOutput().string(message.text).toBytes()));
             }
-        }
-        early.removeIf(message -> message.address.equals(address.name));
+        });
     }
 
-    void closed() {
-        open.values().forEach(Address::leave);
+    List<Task> closingTasks() {
+        return addresses.values().stream().map(Address::leave).toList();
     }
 
-    /** One provider on the socket. Thread-safe. */
-    private final class Address implements Visit.Channel {
+    /** One provider on the socket. */
+    private final class Address implements DocumentConnection.Channel {
 
         final String name;
-        final Visit visit;
+        final SerialQueue queue = SerialQueue.on(executor);
         private final byte[] prefix;
+
+        /* Whether the provider has sent no token since it closed the document. The thread of the web server owns it. */
+        boolean hasLeft = true;
+
+        /* Only the queue writes this. A token that follows a refusal or a close replaces it. */
+        private volatile @Nullable DocumentConnection document;
 
         Address(String name) {
             this.name = name;
             this.prefix = new ByteOutput().string(name).toBytes();
-            int end = name.indexOf('\0');
-            this.visit =
-                    new Visit(editors, end < 0 ? name : name.substring(0, end), handshake, Protocol.HOCUSPOCUS, this);
+        }
+
+        /** Returns whether the document is open, or a queued token may open it. */
+        boolean isOpen() {
+            boolean isIdle = queue.isIdle(); // first, so that the document is the result of all tasks
+            DocumentConnection present = document;
+            return !hasLeft && (!isIdle || (present != null && !present.isClosed()));
+        }
+
+        boolean mayWrite() {
+            DocumentConnection present = document;
+            return present != null && present.mayWrite();
+        }
+
+        void authenticate(String token) {
+            DocumentConnection present = document;
+            if (present == null || present.isClosed()) {
+                int end = name.indexOf('\0');
+                present = new DocumentConnection(
+                        editors, end < 0 ? name : name.substring(0, end), handshake, Protocol.HOCUSPOCUS, this, queue);
+                document = present;
+            }
+            present.authenticate(token);
+        }
+
+        void receive(long kind, ByteInput in) {
+            DocumentConnection present = document;
+            if (present != null) {
+                present.receive(kind, in);
+            }
+        }
+
+        Task leave() {
+            hasLeft = true;
+            return new Task(queue, false, () -> {
+                DocumentConnection present = document;
+                if (present != null) {
+                    present.close();
+                }
+            });
         }
 
         @Override
@@ -172,10 +244,9 @@ final class HocuspocusSocket {
                     .toBytes());
         }
 
-        /* A provider never opens a closed document again by itself. So what is worth another try closes the whole socket. */
+        /* A provider never opens a closed document again by itself. So a failure that may pass closes the whole socket. */
         @Override
         public void close(int code, String reason) {
-            leave();
             if (code == YSession.FAILED || code == YSession.RECONNECT) {
                 connection.close(code, reason);
                 return;
@@ -184,11 +255,6 @@ final class HocuspocusSocket {
                 sendAuthentication(REFUSED, reason);
             }
             send(new ByteOutput().octet(Messages.CLOSE).string(reason).toBytes());
-        }
-
-        void leave() {
-            open.remove(name, this);
-            visit.close();
         }
     }
 }

@@ -3,6 +3,9 @@ package org.crdt4j.yjs.endpoint;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
 /**
  * The latest clients that have opened a document under a name that was once deleted. If one returns with edits of which none is stored, only
@@ -12,19 +15,32 @@ final class Newcomers {
 
     private static final int REMEMBERED = 10_000;
 
-    /** A client in one document of a name, which the deletions of the space and of the object tell from the others. */
+    /** A client of a document. The two counts of deletions distinguish the documents that have had the same name. */
     record Client(String document, int deletions, long generation, long id) {}
 
+    private final RankedLock lock = new RankedLock(Rank.LEAF);
+
+    @GuardedBy("lock")
     private final Set<Client> clients = new LinkedHashSet<>();
 
-    synchronized void add(Client client) {
-        clients.add(client);
-        if (clients.size() > REMEMBERED) {
-            clients.remove(clients.iterator().next());
+    void add(Client client) {
+        lock.lock();
+        try {
+            clients.add(client);
+            if (clients.size() > REMEMBERED) {
+                clients.remove(clients.iterator().next());
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    synchronized boolean contains(Client client) {
-        return clients.contains(client);
+    boolean contains(Client client) {
+        lock.lock();
+        try {
+            return clients.contains(client);
+        } finally {
+            lock.unlock();
+        }
     }
 }

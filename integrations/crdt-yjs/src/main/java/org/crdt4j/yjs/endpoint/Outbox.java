@@ -4,10 +4,10 @@ package org.crdt4j.yjs.endpoint;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import org.crdt4j.spaces.threads.SerialQueue;
 
 /**
- * Holds what a room has to say until the store has the changes in it, and then says it in order. No thread waits for that. Thread-safe.
+ * Holds the messages of a room until the store has the changes in them, and then sends them in order. No thread waits for that. Thread-safe.
  *
  * <p>A browser must never see an edit of the server that is lost later: the next one would reuse its client ID and clock.
  */
@@ -20,70 +20,58 @@ final class Outbox {
     private final long maxBytes;
     private final Runnable failed;
 
-    /* guarded by this */
+    /* The queue owns the other fields. */
+    private final SerialQueue queue = SerialQueue.direct();
     private final Queue<Entry> entries = new ArrayDeque<>(4);
     private long bytes;
-    private boolean isDraining;
     private boolean hasFailed;
 
-    /** @param failed called if changes are lost, or more than {@code maxBytes} wait; nothing is said after that */
+    /** @param failed called if changes are lost, or more than {@code maxBytes} wait; nothing is sent after that */
     Outbox(long maxBytes, Runnable failed) {
         this.maxBytes = maxBytes;
         this.failed = failed;
     }
 
     void after(CompletableFuture<Void> stored, int size, Runnable action) {
-        synchronized (this) {
-            if (hasFailed) {
-                return;
+        Entry entry = new Entry(stored, (long) size + BYTES_OF_AN_ENTRY, action);
+        boolean wasStored = stored.isDone();
+        queue.execute(() -> {
+            if (!hasFailed) {
+                entries.add(entry);
+                bytes += entry.bytes;
+                sendStored();
             }
-            Entry entry = new Entry(stored, (long) size + BYTES_OF_AN_ENTRY, action);
-            entries.add(entry);
-            bytes += entry.bytes;
+        });
+        if (!wasStored) {
+            var unused = stored.whenComplete((done, failure) -> queue.execute(this::sendStored));
         }
-        if (!stored.isDone()) {
-            var unused = stored.whenComplete((done, failure) -> drain());
-        }
-        drain();
     }
 
-    private void drain() {
-        synchronized (this) {
-            if (isDraining || hasFailed) {
-                return;
-            }
-            isDraining = true;
-        }
-        for (Runnable next = next(); next != null; next = next()) {
-            boolean isDone = false;
+    private void sendStored() {
+        while (!entries.isEmpty() && entries.element().stored.isDone()) {
+            Entry first = entries.remove();
+            bytes -= first.bytes;
+            boolean isSent = false;
             try {
-                next.run();
-                isDone = true;
+                if (!first.stored.isCompletedExceptionally()) {
+                    first.action.run();
+                    isSent = true;
+                }
             } finally {
-                if (!isDone) {
-                    fail().run();
+                if (!isSent) {
+                    fail();
                 }
             }
         }
-    }
-
-    private synchronized @Nullable Runnable next() {
-        Entry first = entries.peek();
-        if (first != null && first.stored.isDone()) {
-            entries.remove();
-            bytes -= first.bytes;
-            return first.stored.isCompletedExceptionally() ? fail() : first.action;
-        } else if (bytes > maxBytes) {
-            return fail();
+        if (bytes > maxBytes) {
+            fail();
         }
-        isDraining = false;
-        return null;
     }
 
-    private synchronized Runnable fail() {
+    private void fail() {
         hasFailed = true;
         entries.clear();
         bytes = 0;
-        return failed;
+        failed.run();
     }
 }

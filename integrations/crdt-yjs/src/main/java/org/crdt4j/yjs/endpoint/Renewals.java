@@ -2,6 +2,9 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.concurrent.TimeUnit;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
 /**
  * Says when the browsers of a room are to renew their awareness. One that loses its connection forgets the states of the others, but not
@@ -13,11 +16,18 @@ final class Renewals {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS_A_BROWSER = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /* It sends a signal, and takes no lock. */
     private final Runnable askOthers;
 
-    /* guarded by this */
+    private final RankedLock lock = new RankedLock(Rank.LEAF);
+
+    @GuardedBy("lock")
     private boolean isWanted;
+
+    @GuardedBy("lock")
     private boolean isWantedElsewhere;
+
+    @GuardedBy("lock")
     private long earliest;
 
     Renewals(long now, Runnable askOthers) {
@@ -25,26 +35,41 @@ final class Renewals {
         this.askOthers = askOthers;
     }
 
-    synchronized void browserReturned() {
-        isWanted = true;
-        isWantedElsewhere = true;
+    void browserReturned() {
+        lock.lock();
+        try {
+            isWanted = true;
+            isWantedElsewhere = true;
+        } finally {
+            lock.unlock();
+        }
     }
 
-    synchronized void askedByOthers() {
-        isWanted = true;
+    void askedByOthers() {
+        lock.lock();
+        try {
+            isWanted = true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns whether it is time for a renewal here. The other processes are then asked too, unless they have asked for it. */
-    synchronized boolean takeDue(long now, int browsers) {
-        if (!isWanted || now - earliest < 0) {
-            return false;
+    boolean takeDue(long now, int browsers) {
+        lock.lock();
+        try {
+            if (!isWanted || now - earliest < 0) {
+                return false;
+            }
+            if (isWantedElsewhere) {
+                askOthers.run();
+            }
+            isWanted = false;
+            isWantedElsewhere = false;
+            earliest = now + PAUSE_NANOS + PAUSE_NANOS_A_BROWSER * browsers;
+            return true;
+        } finally {
+            lock.unlock();
         }
-        if (isWantedElsewhere) {
-            askOthers.run();
-        }
-        isWanted = false;
-        isWantedElsewhere = false;
-        earliest = now + PAUSE_NANOS + PAUSE_NANOS_A_BROWSER * browsers;
-        return true;
     }
 }

@@ -2,12 +2,16 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YChange;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +23,12 @@ final class Room {
     private static final int WAITING_MESSAGES = 3;
 
     final String name;
-    final Place place;
+    final DocumentBackend backend;
     final Rooms rooms;
     final ReplicatedYDocument document;
     final Growth growth;
     final Renewals renewals;
     final List<YSession> sessions = new CopyOnWriteArrayList<>();
-    private final Presence presence;
     private final Outbox outbox;
     private final Runnable forget;
     private final Subscription changes;
@@ -34,49 +37,58 @@ final class Room {
     /* not 0 once the room has ended */
     private volatile int closeCode;
 
-    /* guarded by this */
+    private final RankedLock lock = new RankedLock(Rank.PRESENCE);
+
+    @GuardedBy("lock")
+    private final Awareness awareness;
+
+    @GuardedBy("lock")
     private boolean isClosed;
 
-    Room(String name, Place place, Rooms rooms, Runnable forget) {
+    Room(String name, DocumentBackend backend, Rooms rooms, Runnable forget) {
         this.name = name;
-        this.place = place;
+        this.backend = backend;
         this.rooms = rooms;
         this.forget = forget;
-        this.presence = new Presence(rooms.limits.awarenessBytes(), this::introduced);
-        this.renewals = new Renewals(rooms.nanoTime.getAsLong(), place::askForRenewal);
+        this.awareness = new Awareness(rooms.limits.awarenessBytes());
+        this.renewals = new Renewals(rooms.nanoTime.getAsLong(), backend::askForRenewal);
         long waiting = (long) WAITING_MESSAGES * Math.max(rooms.limits.messageBytes(), 8 << 20);
-        this.outbox = new Outbox(waiting, () -> end(place.closeCode() == 0 ? YSession.RECONNECT : place.closeCode()));
+        this.outbox =
+                new Outbox(waiting, () -> end(backend.closeCode() == 0 ? YSession.RECONNECT : backend.closeCode()));
         this.changes =
-                place.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
-        this.document = rooms.configured(place.named()).untilDeleted();
+                backend.named().onChange(change -> changed(change.change())); // first, so that no deletion is missed
+        this.document = rooms.configured(backend.named()).untilDeleted();
         this.growth = new Growth(document, rooms.limits.documentBytes());
-        this.others = place.onPresence(this::takeFromOthers);
+        this.others = backend.onPresence(this::takeFromOthers);
     }
 
     /** Returns whether the document is still the present one of its name; the listener may be called later. */
     boolean isCurrent() {
         return closeCode == 0
-                && place.closeCode() == 0
-                && document.generation() == place.named().generation();
+                && backend.closeCode() == 0
+                && document.generation() == backend.named().generation();
     }
 
     /** Adds a session, or returns null if the last one has just left. */
-    synchronized @Nullable YSession enter(Function<Room, YSession> factory) {
-        return isClosed ? null : enterFirst(factory);
-    }
-
-    YSession enterFirst(Function<Room, YSession> factory) {
+    @Nullable
+    YSession enter(Function<Room, YSession> factory) {
         YSession session = factory.apply(this);
-        sessions.add(session);
-        synchronized (presence) {
-            presence.enter(session);
+        lock.lock();
+        try {
+            if (isClosed) {
+                return null;
+            }
+            sessions.add(session);
+            awareness.enter(session);
+            return session;
+        } finally {
+            lock.unlock();
         }
-        return session;
     }
 
     /** Returns whether a browser may hold a copy of a deleted document of this name. */
     boolean followsADeletion() {
-        return document.generation() > 0 || place.deletions() > 0;
+        return document.generation() > 0 || backend.deletions() > 0;
     }
 
     /** Returns whether this process has seen a client open the present document, after the last deletion. */
@@ -85,7 +97,7 @@ final class Room {
     }
 
     private Newcomers.Client newcomer(long client) {
-        return new Newcomers.Client(name, place.deletions(), document.generation(), client);
+        return new Newcomers.Client(name, backend.deletions(), document.generation(), client);
     }
 
     private void introduced(YSession session, long client, boolean isKnown) {
@@ -103,63 +115,77 @@ final class Room {
         } else if (closeCode == 0) {
             byte[] message = Messages.sync(Messages.UPDATE, change.update());
             Map<Long, Integer> clocks = change.clocks();
-            afterStoring(message.length, () -> sessions.forEach(session -> session.sendUpdate(message, clocks)));
+            afterStoring(message.length, () -> sessions.forEach(session -> session.sender.sendUpdate(message, clocks)));
         }
     }
 
     /** Runs an action when all that was applied or read so far is stored, after the earlier actions. */
     void afterStoring(int bytes, Runnable action) {
-        outbox.after(place.stored(), bytes, action);
+        outbox.after(backend.stored(), bytes, action);
     }
 
     private void end(int code) {
         closeCode = code;
-        sessions.forEach(session -> session.end(code));
+        sessions.forEach(session -> session.sender.closeWithRoom(code));
     }
 
     /** Takes the awareness of a browser, and returns the states that it has to renew before the others accept them. */
     Map<Long, ClientState> takePresence(byte[] update, YSession sender) {
         Map<Long, ClientState> stale = new HashMap<>();
+        List<Awareness.Introduction> introductions = new ArrayList<>(0);
         Map<Long, ClientState> news;
-        synchronized (presence) {
-            news = presence.take(update, sender, stale);
+        lock.lock();
+        try {
+            news = awareness.take(update, sender, stale, introductions::add);
+        } finally {
+            lock.unlock();
         }
+        introductions.forEach(first -> introduced(sender, first.client(), first.isKnown()));
         sendToBrowsers(news);
-        place.share(news);
+        backend.share(news);
         return stale;
     }
 
     private void takeFromOthers(Map<Long, ClientState> states) {
         Map<Long, ClientState> contradicted = new HashMap<>();
         Map<Long, ClientState> news;
-        synchronized (presence) {
-            news = presence.takeFromOthers(states, contradicted);
+        lock.lock();
+        try {
+            news = awareness.takeFromOthers(states, contradicted);
+        } finally {
+            lock.unlock();
         }
         sendToBrowsers(news);
-        place.share(contradicted);
+        backend.share(contradicted);
     }
 
     void renewPresenceIfDue(long now) {
         if (renewals.takeDue(now, sessions.size())) {
             Map<YSession, Map<Long, ClientState>> removals;
-            synchronized (presence) {
-                removals = presence.removals();
+            lock.lock();
+            try {
+                removals = awareness.removals();
+            } finally {
+                lock.unlock();
             }
             removals.forEach(YSession::renew);
         }
     }
 
-    /** The states of all clients. */
+    /** Returns the states of all clients. */
     Map<Long, ClientState> presence() {
-        synchronized (presence) {
-            return presence.all();
+        lock.lock();
+        try {
+            return awareness.all();
+        } finally {
+            lock.unlock();
         }
     }
 
     private void sendToBrowsers(Map<Long, ClientState> news) {
         if (!news.isEmpty()) {
             byte[] message = Messages.presence(news);
-            sessions.forEach(session -> session.sendPresence(message, news));
+            sessions.forEach(session -> session.sender.sendPresence(message, news));
         }
     }
 
@@ -170,46 +196,57 @@ final class Room {
 
     /** Does what is due, and returns whether the room is still open. */
     boolean resume() {
-        int code = closeCode != 0 ? closeCode : place.closeCode();
+        int code = closeCode != 0 ? closeCode : backend.closeCode();
         if (code != 0) {
             end(code);
         } else {
             long now = rooms.nanoTime.getAsLong();
-            sessions.forEach(session -> session.tick(now));
+            sessions.forEach(session -> session.sender.tick(now));
             try {
-                place.resume();
+                backend.resume();
             } catch (RuntimeException failure) { // other rooms are waiting
                 YSession.LOGGER.log(Level.WARNING, "sharing the presence of '" + name + "' failed", failure);
             }
         }
-        synchronized (this) {
+        lock.lock();
+        try {
             return !isClosed;
+        } finally {
+            lock.unlock();
         }
     }
 
     void leave(YSession session) {
         sessions.remove(session);
         Map<Long, ClientState> gone;
-        synchronized (presence) {
-            gone = presence.leave(session);
+        lock.lock();
+        try {
+            gone = awareness.leave(session);
+        } finally {
+            lock.unlock();
         }
         try {
             sendToBrowsers(gone);
-            place.share(gone);
+            backend.share(gone);
         } finally {
             if (closeIfEmpty()) {
                 forget.run();
                 rooms.closed(this);
                 changes.close();
                 others.close();
-                place.close();
+                backend.close();
             }
         }
     }
 
-    private synchronized boolean closeIfEmpty() {
-        boolean closes = !isClosed && sessions.isEmpty();
-        isClosed |= closes;
-        return closes;
+    private boolean closeIfEmpty() {
+        lock.lock();
+        try {
+            boolean closes = !isClosed && sessions.isEmpty();
+            isClosed |= closes;
+            return closes;
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,17 +19,17 @@ final class Rooms {
     final LongSupplier nanoTime;
     final Newcomers newcomers = new Newcomers();
 
-    /** Set before the first room is opened. */
-    volatile boolean isKeepingDeleted;
+    /** Set within the constructor of the editors. */
+    boolean isKeepingDeleted;
 
-    private final Function<String, Place> places;
+    private final Function<String, DocumentBackend> backends;
     private final Map<String, CompletableFuture<Room>> byName = new ConcurrentHashMap<>();
 
-    /* also those whose name has a new room already */
+    /* This includes rooms that have been replaced under their name, until their last session has left. */
     private final Set<Room> open = ConcurrentHashMap.newKeySet();
 
-    Rooms(Function<String, Place> places, YLimits limits, LongSupplier nanoTime) {
-        this.places = places;
+    Rooms(Function<String, DocumentBackend> backends, YLimits limits, LongSupplier nanoTime) {
+        this.backends = backends;
         this.limits = limits;
         this.nanoTime = nanoTime;
     }
@@ -56,19 +57,19 @@ final class Rooms {
     }
 
     private YSession openRoom(String name, CompletableFuture<Room> future, Function<Room, YSession> sessions) {
-        Place place = null;
+        DocumentBackend backend = null;
         try {
-            place = places.apply(name);
-            Room room = new Room(name, place, this, () -> byName.remove(name, future));
-            YSession session = room.enterFirst(sessions);
+            backend = backends.apply(name);
+            Room room = new Room(name, backend, this, () -> byName.remove(name, future));
+            YSession session = Objects.requireNonNull(room.enter(sessions));
             open.add(room);
             future.complete(room);
             return session;
         } catch (RuntimeException | Error failure) {
             byName.remove(name, future);
             future.completeExceptionally(failure);
-            if (place != null) {
-                place.close();
+            if (backend != null) {
+                backend.close();
             }
             throw failure;
         }

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -15,6 +16,8 @@ import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketEndpoint;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.Workers;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +29,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class YEditors implements SocketEndpoint, AutoCloseable {
 
+    /* as many as a web server has for requests, since they may wait for the store */
+    private static final int WORKERS = 200;
+
+    private static final int THREADS_OF_STRANGERS = 256;
+
     final Rooms rooms;
+
+    /** Runs the queues of the documents on all sockets. */
+    final Workers workers = new Workers("crdt4j-editors", WORKERS);
+
+    /** The threads that sockets without a grant may use beyond one each. */
+    final Semaphore threadsOfStrangers = new Semaphore(THREADS_OF_STRANGERS);
 
     /** The sockets that have not been granted a document yet. */
     final Set<EditorSocket> strangers = ConcurrentHashMap.newKeySet();
 
-    private final Shelf shelf;
+    private final DocumentSource source;
     private final String prefix;
     private final Function<? super YRequest, ? extends @Nullable YGrant> access;
     private final Consumer<? super YMessage> onStateless;
-    private final Set<Visit> visits = ConcurrentHashMap.newKeySet();
+    private final Set<DocumentConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     private YEditors(Builder settings, Function<? super YRequest, ? extends @Nullable YGrant> access) {
-        this.shelf = settings.shelves.apply(settings);
-        this.rooms = shelf.rooms();
+        this.source = settings.sources.apply(settings);
+        this.rooms = source.rooms();
         this.rooms.isKeepingDeleted = settings.isKeepingDeleted;
         this.prefix = settings.prefix;
         this.access = access;
@@ -53,13 +67,13 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
      */
     public static Builder builder(Spaces spaces) {
         Objects.requireNonNull(spaces, "spaces");
-        return new Builder(settings -> new SpaceShelf(spaces, settings.prefix, settings.limits, settings.nanoTime));
+        return new Builder(settings -> new SpaceSource(spaces, settings.prefix, settings.limits, settings.nanoTime));
     }
 
     /** Returns a builder for documents that are objects of a replica, and so all in memory. The document {@code notes} is {@code doc/notes}. */
     public static Builder builder(Replica replica) {
         Objects.requireNonNull(replica, "replica");
-        return new Builder(settings -> new ReplicaShelf(replica, settings.prefix, settings.limits, settings.nanoTime));
+        return new Builder(settings -> new ReplicaSource(replica, settings.prefix, settings.limits, settings.nanoTime));
     }
 
     /**
@@ -69,7 +83,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
      * @throws IllegalArgumentException if it is empty, not printable, or has more than 200 characters with the prefix
      */
     public ReplicatedYDocument document(String name) {
-        return rooms.configured(shelf.document(checkName(name)));
+        return rooms.configured(source.document(checkName(name)));
     }
 
     /** Returns how many editors have a document open at this process. */
@@ -79,12 +93,14 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
 
     /** Asks the access function again for all editors at this process, on the calling thread. */
     public void accessChanged() {
-        visits.forEach(visit -> visit.check(false));
+        connections.forEach(DocumentConnection::recheck);
     }
 
     /** Asks the access function again for the editors of a document at this process, on the calling thread. */
     public void accessChanged(String document) {
-        visits.stream().filter(visit -> visit.document.equals(document)).forEach(visit -> visit.check(false));
+        connections.stream()
+                .filter(connection -> connection.document.equals(document))
+                .forEach(DocumentConnection::recheck);
     }
 
     /**
@@ -94,7 +110,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
      * @throws IllegalArgumentException with spaces, if the text has more than 65,000 bytes
      */
     public void broadcast(String document, String text) {
-        shelf.broadcast(checkName(document), Objects.requireNonNull(text, "text"));
+        source.broadcast(checkName(document), Objects.requireNonNull(text, "text"));
         Room room = rooms.find(document);
         if (room != null) {
             room.broadcast(text);
@@ -113,7 +129,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         rooms.resume();
         long now = rooms.nanoTime.getAsLong();
         rooms.renewPresence(now);
-        visits.forEach(visit -> visit.tick(now));
+        connections.forEach(connection -> connection.tick(now));
         strangers.forEach(socket -> socket.tick(now));
     }
 
@@ -121,8 +137,9 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        visits.forEach(visit -> visit.end(YSession.RECONNECT, "the server stops"));
-        shelf.close();
+        connections.forEach(connection -> connection.close(YSession.RECONNECT, "the server stops"));
+        source.close();
+        workers.close();
     }
 
     private String checkName(String document) {
@@ -142,24 +159,24 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         }
     }
 
-    /* returns false if this is closed */
-    boolean add(Visit visit) {
-        visits.add(visit);
+    /** Registers a connection, and returns false if the editors are closed. */
+    boolean add(DocumentConnection connection) {
+        connections.add(connection);
         return !isClosed;
     }
 
-    void remove(Visit visit) {
-        visits.remove(visit);
+    void remove(DocumentConnection connection) {
+        connections.remove(connection);
     }
 
     YGrant grant(YRequest request) {
-        YGrant grant = access.apply(request);
+        YGrant grant = ApplicationCode.call(() -> access.apply(request));
         return grant == null ? YGrant.none() : grant;
     }
 
     void tell(YMessage message) {
         try {
-            onStateless.accept(message);
+            ApplicationCode.run(() -> onStateless.accept(message));
         } catch (RuntimeException failure) {
             YSession.LOGGER.log(Level.ERROR, "the listener for stateless messages failed", failure);
         }
@@ -168,7 +185,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
     /** The settings of the editors. Only the access has to be set. */
     public static final class Builder {
 
-        private final Function<Builder, Shelf> shelves;
+        private final Function<Builder, DocumentSource> sources;
         private @Nullable Function<? super YRequest, ? extends @Nullable YGrant> access;
         private Consumer<? super YMessage> onStateless = message -> {};
         private YLimits limits = YLimits.defaults();
@@ -178,15 +195,15 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
         /* set by tests */
         LongSupplier nanoTime = YEndpoint.CLOCK;
 
-        private Builder(Function<Builder, Shelf> shelves) {
-            this.shelves = shelves;
+        private Builder(Function<Builder, DocumentSource> sources) {
+            this.sources = sources;
         }
 
         /**
          * Sets who may open which document.
          *
-         * @param function called for each document on each connection, before it is loaded, and for each new token. It may block. If it
-         *     throws, the browser tries again later
+         * @param function called for each document on each connection, before it is loaded, and for each new token. It may block, which
+         *     delays only that document of that connection. If it throws, the browser tries again later
          */
         public Builder access(Function<? super YRequest, ? extends @Nullable YGrant> function) {
             access = Objects.requireNonNull(function, "access");
@@ -215,7 +232,7 @@ public final class YEditors implements SocketEndpoint, AutoCloseable {
             return this;
         }
 
-        /** Sets the listener for stateless messages. Nothing more is read from the sender's socket while it runs. */
+        /** Sets the listener for stateless messages. While it runs, the later messages of the sender for that document wait. */
         public Builder onStateless(Consumer<? super YMessage> listener) {
             onStateless = Objects.requireNonNull(listener, "listener");
             return this;

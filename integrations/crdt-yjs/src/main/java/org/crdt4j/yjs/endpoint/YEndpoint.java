@@ -53,7 +53,7 @@ public final class YEndpoint<U> {
             LongSupplier nanoTime) {
         Objects.requireNonNull(replica, "replica");
         this.access = Objects.requireNonNull(access, "access");
-        this.rooms = new Rooms(document -> new ReplicaPlace(replica, document, nanoTime), limits, nanoTime);
+        this.rooms = new Rooms(document -> new ReplicaBackend(replica, document, nanoTime), limits, nanoTime);
     }
 
     /**

@@ -3,16 +3,15 @@ package org.crdt4j.yjs.endpoint;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.SerialQueue;
 import org.crdt4j.yjs.DeletedDocumentException;
 import org.crdt4j.yjs.YDocument;
 import org.crdt4j.yjs.wire.ByteInput;
@@ -42,62 +41,61 @@ public final class YSession implements AutoCloseable {
 
     static final Logger LOGGER = System.getLogger("org.crdt4j.yjs");
 
-    private static final int LONGEST_REASON = 110;
     private static final int LONGEST_KEYSTROKE = 1_000;
     private static final int LONGEST_KEPT_REQUEST = 64 << 10;
 
-    /* A browser with edits for which there was no room is asked again after this, and a second for each 100 KB. */
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /* A browser with edits for which there was no room is asked again a second later for each 100 KB. */
     private static final long RETRY_NANOS_A_BYTE = 10_000;
 
     /** Who is at the browser. The author is the name for the history. */
     record Editor(YAccess access, @Nullable Object user, String author) {}
 
-    private final Outlet outlet;
+    final Sender sender;
     private final Room room;
-    private final YConnection connection;
     private final Protocol protocol;
     private volatile Editor editor;
 
+    /* The fields below belong to the queue that handles the browser's messages: this one, or that of the DocumentConnection. */
+    private final SerialQueue received = SerialQueue.direct();
+
     /* False until it is known that the browser has no copy of a deleted document of this name. */
-    private volatile boolean isAdmitted;
-    private volatile boolean hasAsked;
-    private volatile boolean hasCopy;
+    private boolean isAdmitted;
+    private boolean hasAsked;
+    private boolean hasCopy;
 
-    /* The receipts that the browser's next answer earns: that for the answer itself, and those of refused updates, which it includes. */
-    private final AtomicInteger owed = new AtomicInteger();
-    private volatile byte @Nullable [] lastUpdate;
+    /* The acknowledgements that are due after the next SyncStep2: one for that message, and one for each refused update that it includes. */
+    private int dueAcknowledgements;
 
-    /* The state vector of a Hocuspocus provider, until its answer. */
-    private volatile byte @Nullable [] countsFrom;
+    /* The state vector of a Hocuspocus provider, until its SyncStep2. */
+    private byte @Nullable [] countsFrom;
 
-    /* Whether an update was refused for lack of room, and whether anything has changed since. */
-    private volatile boolean isFull;
-    private volatile boolean mayHaveRoom;
-    private volatile long retryAt;
+    /* whether the last update was refused for lack of room */
+    private boolean isFull;
 
     YSession(Room room, YConnection connection, Protocol protocol, Editor editor) {
         this.room = room;
-        this.connection = connection;
         this.protocol = protocol;
         this.editor = editor;
-        this.outlet = new Outlet(room, connection, () -> refuse(FAILED, "sending failed"));
+        this.sender = new Sender(room, connection, this::fail, () -> room.leave(this));
         this.isAdmitted = !room.followsADeletion();
+        if (isAdmitted) {
+            sender.admit();
+        }
     }
 
     void begin() {
         if (editor.access == YAccess.NONE) {
-            refuse(FORBIDDEN, "no access to this document");
+            sender.close(FORBIDDEN, "no access to this document");
             return;
         }
         guard(() -> {
             if (protocol == Protocol.Y_WEBSOCKET) {
                 byte[] question = Messages.sync(Messages.STATE_VECTOR, room.document.read(YDocument::stateVector));
-                room.afterStoring(0, () -> outlet.send(question));
+                room.afterStoring(0, () -> sender.send(question));
             }
             Map<Long, ClientState> present = room.presence();
             if (!present.isEmpty()) {
-                outlet.send(Messages.presence(present));
+                sender.send(Messages.presence(present));
             }
         });
     }
@@ -116,16 +114,9 @@ public final class YSession implements AutoCloseable {
         YAccess before = editor.access;
         editor = next;
         if (next.access == YAccess.NONE) {
-            refuse(FORBIDDEN, "access to this document was revoked");
+            sender.close(FORBIDDEN, "access to this document was revoked");
         } else if (next.access == YAccess.WRITE && before != YAccess.WRITE) {
-            askAgain();
-        }
-    }
-
-    private void askAgain() {
-        if (isAdmitted) {
-            outlet.defer(backlog -> backlog.asks = true);
-            resume();
+            sender.askForEdits();
         }
     }
 
@@ -138,9 +129,9 @@ public final class YSession implements AutoCloseable {
         return hasCopy;
     }
 
-    ClientState.Sender sender() {
+    ClientState.Origin origin() {
         Editor present = editor;
-        return new ClientState.Sender(present.user, present.access == YAccess.WRITE);
+        return new ClientState.Origin(present.user, present.access == YAccess.WRITE);
     }
 
     /**
@@ -150,10 +141,10 @@ public final class YSession implements AutoCloseable {
     public void receive(byte[] message) {
         int limit = room.rooms.limits.messageBytes();
         if (message.length > limit) {
-            refuse(TOO_LARGE, "the message has more than " + limit + " bytes");
+            sender.close(TOO_LARGE, "the message has more than " + limit + " bytes");
         } else {
             ByteInput in = new ByteInput(message);
-            guard(() -> take(in.number(), in));
+            received.execute(() -> guard(() -> take(in.number(), in)));
         }
     }
 
@@ -163,23 +154,27 @@ public final class YSession implements AutoCloseable {
     }
 
     private void guard(Runnable action) {
-        if (outlet.isClosed()) {
+        if (sender.isClosed()) {
             return;
         }
         try {
             action.run();
-            outlet.resume(false);
-        } catch (DeletedDocumentException deleted) {
-            end(DELETED);
-        } catch (CorruptDataException refusal) {
-            refuse(INVALID, String.valueOf(refusal.getMessage()));
-        } catch (CrdtException refusal) {
-            refuse(TOO_LARGE, String.valueOf(refusal.getMessage()));
+            sender.resume();
         } catch (RuntimeException failure) {
-            if (!outlet.isClosed()) { // otherwise the document may have been unloaded meanwhile
-                LOGGER.log(Level.ERROR, "serving a browser of the document '" + room.name + "' failed", failure);
-                refuse(FAILED, "the server failed");
-            }
+            fail(failure);
+        }
+    }
+
+    private void fail(RuntimeException failure) {
+        if (failure instanceof DeletedDocumentException) {
+            sender.closeWithRoom(DELETED);
+        } else if (failure instanceof CrdtException refusal) {
+            sender.close(
+                    refusal instanceof CorruptDataException ? INVALID : TOO_LARGE,
+                    String.valueOf(refusal.getMessage()));
+        } else if (!sender.isClosed()) { // otherwise the document may have been unloaded meanwhile
+            LOGGER.log(Level.ERROR, "serving a browser of the document '" + room.name + "' failed", failure);
+            sender.close(FAILED, "the server failed");
         }
     }
 
@@ -190,7 +185,7 @@ public final class YSession implements AutoCloseable {
             renew(room.takePresence(in.octets(), this));
         } else if (kind == Messages.ASK_PRESENCE) {
             Map<Long, ClientState> all = room.presence();
-            outlet.defer(backlog -> backlog.addPresence(all));
+            sender.sendWithBacklog(false, backlog -> backlog.addPresence(all));
         } else {
             throw ByteInput.corrupt("a message of the unknown kind " + kind);
         }
@@ -199,9 +194,9 @@ public final class YSession implements AutoCloseable {
     /* A browser that hears of its own removal raises its clock. Otherwise the others would ignore it for up to 15 seconds. */
     void renew(Map<Long, ClientState> stale) {
         if (!stale.isEmpty()) {
-            outlet.send(Messages.presence(stale));
+            sender.send(Messages.presence(stale));
             if (protocol == Protocol.HOCUSPOCUS) { // y-websocket sends the new state unasked
-                outlet.send(new byte[] {Messages.ASK_PRESENCE});
+                sender.send(new byte[] {Messages.ASK_PRESENCE});
             }
         }
     }
@@ -225,19 +220,18 @@ public final class YSession implements AutoCloseable {
             throw new LimitExceededException("a state vector of " + stateVector.length + " bytes");
         }
         if (!isAdmitted && !admit(Messages.clocksOf(stateVector).keySet())) {
-            refuse(DELETED, "the document was deleted");
+            sender.close(DELETED, "the document was deleted");
             return;
         }
         boolean isUrgent = !hasAsked && protocol == Protocol.Y_WEBSOCKET;
         hasAsked = true;
         hasCopy = stateVector.length > 1;
-        owed.set(1); // as the provider sets its count of unsynchronised changes
+        dueAcknowledgements = 1; // as the provider sets its count of unsynchronised changes
         countsFrom = protocol == Protocol.HOCUSPOCUS && stateVector.length <= LONGEST_KEPT_REQUEST ? stateVector : null;
-        outlet.defer(backlog -> {
+        sender.sendWithBacklog(isUrgent, backlog -> {
             backlog.request = stateVector;
             backlog.asks |= protocol == Protocol.HOCUSPOCUS;
         });
-        outlet.resume(isUrgent);
     }
 
     /* A copy of the present document shares a client with it, or has only edits of newcomers; a copy of a deleted one does not. */
@@ -245,25 +239,31 @@ public final class YSession implements AutoCloseable {
         Set<Long> known =
                 Messages.clocksOf(room.document.read(YDocument::stateVector)).keySet();
         isAdmitted = clients.stream().allMatch(room::hasAdmitted) || !Collections.disjoint(clients, known);
+        if (isAdmitted) {
+            sender.admit();
+        }
         return isAdmitted;
     }
 
     private void update(byte[] update, boolean isAnswer) {
-        Editor sender = editor;
+        Editor author = editor;
         if (isAnswer) {
             countsFrom = null;
         }
-        if (room.place.closeCode() != 0) {
-            end(room.place.closeCode());
-        } else if (sender.access != YAccess.WRITE) {
+        if (room.backend.closeCode() != 0) {
+            sender.closeWithRoom(room.backend.closeCode());
+        } else if (author.access != YAccess.WRITE) {
             if (isAnswer && protocol == Protocol.HOCUSPOCUS && hasNothingNew(update)) {
                 acknowledge(update, true);
             } else {
                 deny(update, isAnswer, "this document is read-only");
             }
         } else if (hasRoom(update, isAnswer)) {
-            lastUpdate = protocol == Protocol.HOCUSPOCUS && update.length <= LONGEST_KEYSTROKE ? update : null;
-            room.place.apply(room.document, update, sender.author);
+            if (protocol == Protocol.HOCUSPOCUS) { // the provider gets an acknowledgement instead
+                sender.expectOwnUpdate(update.length <= LONGEST_KEYSTROKE ? update : null);
+            }
+            // This may call the application's listeners for the document.
+            ApplicationCode.run(() -> room.backend.apply(room.document, update, author.author));
             acknowledge(update, isAnswer);
         } else {
             deny(update, isAnswer && protocol == Protocol.HOCUSPOCUS, "this document is full");
@@ -278,23 +278,25 @@ public final class YSession implements AutoCloseable {
     /* After a refusal, later insertions could only wait for the missing one. They come again with the next answer. */
     private boolean hasRoom(byte[] update, boolean isAnswer) {
         if (isFull && !isAnswer) {
-            mayHaveRoom = true;
+            sender.documentMayHaveRoom();
             return Growth.onlyDeletes(update) && room.growth.admits(update);
         }
         boolean hasRoom = room.growth.admits(update);
         if (!hasRoom) {
-            retryAt = room.rooms.nanoTime.getAsLong() + RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length;
-            mayHaveRoom = false;
+            sender.documentIsFull(
+                    room.rooms.nanoTime.getAsLong() + Sender.RETRY_NANOS + RETRY_NANOS_A_BYTE * update.length);
             if (!isFull) {
                 LOGGER.log(Level.WARNING, () -> "the document '" + room.name + "' is full: edits are refused");
             }
+        } else if (isFull) {
+            sender.documentHasRoom();
         }
         isFull = !hasRoom;
         return hasRoom;
     }
 
     /*
-     * A provider counts from its state vector on, but sends what it has queued after that. A receipt for such an update would make it report
+     * A provider counts from its state vector on, but sends what it has queued after that. An acknowledgement of such an update would make it report
      * a later one as stored. An update that only deletes does not show its age.
      */
     private boolean isCounted(byte[] update) {
@@ -304,46 +306,24 @@ public final class YSession implements AutoCloseable {
 
     private void acknowledge(byte[] update, boolean isAnswer) {
         if (protocol == Protocol.HOCUSPOCUS && isCounted(update)) {
-            int count = isAnswer ? owed.getAndSet(0) : 1;
-            room.afterStoring(0, () -> outlet.sendReceipts(count));
+            int count = isAnswer ? dueAcknowledgements : 1;
+            dueAcknowledgements -= isAnswer ? count : 0;
+            room.afterStoring(0, () -> sender.acknowledge(count));
         }
     }
 
     private void deny(byte[] update, boolean isAnswer, String reason) {
         if (protocol == Protocol.HOCUSPOCUS) {
-            owed.addAndGet(isAnswer || !isCounted(update) ? 0 : 1);
-            outlet.sendIfReady(Messages.status(false));
+            dueAcknowledgements += isAnswer || !isCounted(update) ? 0 : 1;
+            sender.sendIfReady(Messages.status(false));
         } else if (!isAnswer) {
-            outlet.sendIfReady(Messages.denied(reason));
+            sender.sendIfReady(Messages.denied(reason));
         }
-    }
-
-    /** Sends a stored change. The author gets it too, unless it gets a receipt for exactly this update. */
-    void sendUpdate(byte[] message, Map<Long, Integer> clocks) {
-        if (isFull) {
-            mayHaveRoom = true;
-        }
-        if (isAdmitted && !endsWith(message, lastUpdate)) {
-            outlet.sendUpdate(message, clocks);
-            resume();
-        }
-    }
-
-    void sendPresence(byte[] message, Map<Long, ClientState> states) {
-        outlet.sendPresence(message, states);
-        resume();
-    }
-
-    private static boolean endsWith(byte[] message, byte @Nullable [] update) {
-        int start = update == null ? -1 : message.length - update.length;
-        return update != null
-                && start == (update.length < 128 ? 3 : 4)
-                && Arrays.equals(message, start, message.length, update, 0, update.length);
     }
 
     void sendStateless(byte[] message) {
         if (protocol == Protocol.HOCUSPOCUS) {
-            outlet.send(message);
+            sender.send(message);
         }
     }
 
@@ -352,44 +332,12 @@ public final class YSession implements AutoCloseable {
      * is writable again, or use {@link YEndpoint#resume}.
      */
     public void resume() {
-        guard(() -> {});
-    }
-
-    void tick(long now) {
-        if (isFull && mayHaveRoom && now - retryAt >= 0) {
-            mayHaveRoom = false;
-            retryAt = now + RETRY_NANOS;
-            askAgain();
-        }
-        resume();
-        outlet.keepAlive(now);
-    }
-
-    /** Closes the connection because the room has ended. A browser that has not seen the deleted document may try the next one. */
-    void end(int code) {
-        if (code == DELETED && outlet.isSynchronised()) {
-            refuse(DELETED, "the document was deleted");
-        } else {
-            refuse(RECONNECT, "the document is loaded again");
-        }
-    }
-
-    void refuse(int code, String reason) {
-        if (outlet.close()) {
-            try {
-                connection.close(code, reason.length() > LONGEST_REASON ? reason.substring(0, LONGEST_REASON) : reason);
-            } catch (RuntimeException failure) {
-                LOGGER.log(Level.DEBUG, "closing the connection of a browser failed", failure);
-            }
-            room.leave(this);
-        }
+        sender.resume();
     }
 
     /** Ends the session after the socket was closed, and removes the user for the others. Further calls have no effect. */
     @Override
     public void close() {
-        if (outlet.close()) {
-            room.leave(this);
-        }
+        sender.close();
     }
 }

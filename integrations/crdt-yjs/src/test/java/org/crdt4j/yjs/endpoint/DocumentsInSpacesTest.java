@@ -22,6 +22,7 @@ import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
 import org.crdt4j.spaces.SpacesBuilder;
 import org.crdt4j.spaces.history.Revision;
+import org.crdt4j.spaces.presence.PresenceExchange;
 import org.crdt4j.spaces.socket.SocketSession;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.yjs.YDocument;
@@ -151,7 +152,7 @@ final class DocumentsInSpacesTest {
         ann.until(() -> ann.present.containsKey(8L) && ann.text().equals("Hello"));
         madrid.broadcast("notes", "reload");
         ann.until(() -> ann.events.contains("reload"));
-        now.addAndGet(SharedPresence.PAUSE_NANOS);
+        now.addAndGet(ReplicatedPresence.PAUSE.toNanos());
         bob.leave();
         ann.until(() -> ann.present.equals(Map.of(7L, "\"Ann\"")));
         assertEquals(1, processes.store.heads(List.of(SPACE)).get(SPACE).position());
@@ -176,7 +177,7 @@ final class DocumentsInSpacesTest {
         Page moved = open(madrid, "bob");
         moved.say(9, 1, "{}"); // otherwise all are asked to renew their states
         moved.say(8, 2, "\"moved\"");
-        now.addAndGet(SharedPresence.PAUSE_NANOS);
+        now.addAndGet(ReplicatedPresence.PAUSE.toNanos());
         madrid.tick();
         ann.until(() -> !"\"Bob\"".equals(ann.present.get(8L)));
         assertEquals(Map.of(7L, "\"Ann\"", 8L, "\"moved\"", 9L, "{}"), ann.present);
@@ -202,7 +203,7 @@ final class DocumentsInSpacesTest {
     void cursorAtOneProcess_sendsNoSignals() {
         Page ann = open(dublin, "ann");
         for (int clock = 1; clock <= 20; clock++) {
-            now.addAndGet(SharedPresence.PAUSE_NANOS);
+            now.addAndGet(ReplicatedPresence.PAUSE.toNanos());
             ann.say(7, clock, "{}");
         }
         Line.Held last = first.line().holdAfter("signal");
@@ -220,7 +221,7 @@ final class DocumentsInSpacesTest {
         Page bob = open(dublin, "bob");
         bob.until(() -> bob.present.containsKey(7L));
         silent.line().holdBefore("signal"); // or it would answer each greeting
-        bob.until(() -> now.addAndGet(SignalledPresence.BEAT_NANOS) > 0 && bob.present.isEmpty());
+        bob.until(() -> now.addAndGet(PresenceExchange.REPEAT_INTERVAL.toNanos()) > 0 && bob.present.isEmpty());
     }
 
     @Test

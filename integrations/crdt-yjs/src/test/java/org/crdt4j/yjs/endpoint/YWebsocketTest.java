@@ -76,7 +76,7 @@ final class YWebsocketTest {
                 replica,
                 (name, user) -> YAccess.WRITE,
                 YLimits.defaults(),
-                () -> clock.addAndGet(SharedPresence.PAUSE_NANOS));
+                () -> clock.addAndGet(ReplicatedPresence.PAUSE.toNanos()));
     }
 
     private static void check(RealYjs yjs, int seed) {

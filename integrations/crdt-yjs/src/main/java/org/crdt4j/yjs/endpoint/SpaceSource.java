@@ -14,7 +14,7 @@ import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.ByteOutput;
 
 /** Documents as spaces, and the signals between the processes that have them open. */
-final class SpaceShelf implements Shelf {
+final class SpaceSource implements DocumentSource {
 
     private final Spaces spaces;
     private final String prefix;
@@ -25,7 +25,7 @@ final class SpaceShelf implements Shelf {
     /* by the name of the space */
     private final Map<String, SignalledPresence> listening = new ConcurrentHashMap<>();
 
-    SpaceShelf(Spaces spaces, String prefix, YLimits limits, LongSupplier nanoTime) {
+    SpaceSource(Spaces spaces, String prefix, YLimits limits, LongSupplier nanoTime) {
         this.spaces = spaces;
         this.prefix = prefix;
         this.seats = new Seats(spaces, ReplicatedYDocument.type());
@@ -33,9 +33,9 @@ final class SpaceShelf implements Shelf {
         this.signals = seats.onSignal(this::signalled);
     }
 
-    private Place open(String space, LongSupplier nanoTime) {
+    private DocumentBackend open(String space, LongSupplier nanoTime) {
         SignalledPresence presence = new SignalledPresence(data -> seats.signal(space, data), nanoTime);
-        return new SpacePlace(seats.take(space), presence, () -> {
+        return new SpaceBackend(seats.take(space), presence, () -> {
             listening.put(space, presence);
             return () -> listening.remove(space, presence);
         });
@@ -69,7 +69,7 @@ final class SpaceShelf implements Shelf {
 
     @Override
     public ReplicatedYDocument document(String name) {
-        return ReplicatedYDocument.of(spaces.space(prefix + name), SpacePlace.OBJECT);
+        return ReplicatedYDocument.of(spaces.space(prefix + name), SpaceBackend.OBJECT);
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.crdt4j.yjs.ReplicatedYDocument;
  * A document as a space of its own. The room ends with the replica of the space: after a fence its browsers reconnect, and so send again what
  * was not stored.
  */
-final class SpacePlace implements Place {
+final class SpaceBackend implements DocumentBackend {
 
     /** The name of the document in its space. */
     static final String OBJECT = "document";
@@ -24,7 +24,7 @@ final class SpacePlace implements Place {
     private final Supplier<Subscription> signals;
 
     /** @param signals begins to pass the signals of other processes to the presence */
-    SpacePlace(Seats.Seat seat, SignalledPresence presence, Supplier<Subscription> signals) {
+    SpaceBackend(Seats.Seat seat, SignalledPresence presence, Supplier<Subscription> signals) {
         this.seat = seat;
         this.named = ReplicatedYDocument.of(seat.replica(), OBJECT);
         this.presence = presence;

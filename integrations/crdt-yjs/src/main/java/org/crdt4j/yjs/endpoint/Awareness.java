@@ -4,23 +4,23 @@ package org.crdt4j.yjs.endpoint;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.crdt4j.yjs.wire.ByteInput;
 import org.crdt4j.yjs.wire.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users who have a document open, at this node or others, with the latest state of each of their clients. Guarded by its room.
+ * The users who have a document open, at this node or others, with the latest state of each of their clients. The lock of its room guards it.
  *
  * <p>y-websocket repeats every state that it receives. So a client belongs to the connection that has sent its highest clock, and those who
  * have left are remembered for a while.
  */
-final class Presence {
+final class Awareness {
 
     private static final int BYTES_OF_A_CLIENT = 200;
     private static final int REMEMBERED = 1_000;
 
     private final int maxBytes;
-    private final Introductions introductions;
     private final Map<Long, Entry> entries = new HashMap<>();
     private final Map<YSession, Member> members = new HashMap<>();
     private final Map<Long, Departure> departed = new LinkedHashMap<>();
@@ -31,12 +31,8 @@ final class Presence {
 
     private record Departure(long clock, long number) {}
 
-    /** Hears of the first message of a browser. */
-    interface Introductions {
-
-        /** Takes its client, which is known if it is or has been here. */
-        void introduced(YSession session, long client, boolean isKnown);
-    }
+    /** The first message of a browser, which names its client. That is known if it is or has been here. */
+    record Introduction(long client, boolean isKnown) {}
 
     private static final class Member {
         final YSession session;
@@ -55,8 +51,7 @@ final class Presence {
     }
 
     /** @param maxBytes the size of all states of one connection */
-    Presence(int maxBytes, Introductions introductions) {
-        this.introductions = introductions;
+    Awareness(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 
@@ -68,9 +63,11 @@ final class Presence {
      * Applies the awareness states that a browser sends. Those beyond its limit are ignored.
      *
      * @param stale receives the state of a client that has returned with the clock at which the others have removed it
+     * @param introductions receives the first message of a browser
      * @return the new states
      */
-    Map<Long, ClientState> take(byte[] update, YSession session, Map<Long, ClientState> stale) {
+    Map<Long, ClientState> take(
+            byte[] update, YSession session, Map<Long, ClientState> stale, Consumer<Introduction> introductions) {
         Member sender = members.get(session);
         if (sender == null) {
             return Map.of();
@@ -81,9 +78,9 @@ final class Presence {
         if (isIntroduction) {
             Long own = sent.keySet().iterator().next();
             sender.client = own;
-            introductions.introduced(session, own, entries.containsKey(own) || departed.containsKey(own));
+            introductions.accept(new Introduction(own, entries.containsKey(own) || departed.containsKey(own)));
         }
-        ClientState.Sender user = session.sender();
+        ClientState.Origin user = session.origin();
         sent.replaceAll((client, state) -> state.from(user));
         sent.entrySet().removeIf(each -> !isNews(each.getKey(), each.getValue(), sender, isIntroduction));
         sent.values().forEach(state -> Json.read(state.json())); // invalid JSON would throw in every other browser

@@ -10,18 +10,18 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
 /** A document as an object of a replica. Its storage has a change before the mutator returns, and before listeners hear of it. */
-final class ReplicaPlace implements Place {
+final class ReplicaBackend implements DocumentBackend {
 
     private static final CompletableFuture<Void> STORED = CompletableFuture.completedFuture(null);
 
     private final Replica replica;
     private final ReplicatedYDocument named;
-    private final SharedPresence shared;
+    private final ReplicatedPresence shared;
 
-    ReplicaPlace(Replica replica, String object, LongSupplier nanoTime) {
+    ReplicaBackend(Replica replica, String object, LongSupplier nanoTime) {
         this.replica = replica;
         this.named = ReplicatedYDocument.of(replica, object);
-        this.shared = new SharedPresence(replica, object, nanoTime);
+        this.shared = new ReplicatedPresence(replica, object, nanoTime);
     }
 
     @Override

@@ -6,16 +6,16 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
 /** Documents as objects of one replica. */
-final class ReplicaShelf implements Shelf {
+final class ReplicaSource implements DocumentSource {
 
     private final Replica replica;
     private final String prefix;
     private final Rooms rooms;
 
-    ReplicaShelf(Replica replica, String prefix, YLimits limits, LongSupplier nanoTime) {
+    ReplicaSource(Replica replica, String prefix, YLimits limits, LongSupplier nanoTime) {
         this.replica = replica;
         this.prefix = prefix;
-        this.rooms = new Rooms(name -> new ReplicaPlace(replica, prefix + name, nanoTime), limits, nanoTime);
+        this.rooms = new Rooms(name -> new ReplicaBackend(replica, prefix + name, nanoTime), limits, nanoTime);
     }
 
     @Override

@@ -4,7 +4,7 @@ package org.crdt4j.yjs.endpoint;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
 /** The documents of {@link YEditors}, by the names that pages use. Thread-safe. */
-interface Shelf {
+interface DocumentSource {
 
     Rooms rooms();
 

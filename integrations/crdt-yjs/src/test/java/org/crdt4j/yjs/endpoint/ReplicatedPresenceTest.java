@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Users at two nodes, with a clock that the test sets. */
-final class SharedPresenceTest {
+final class ReplicatedPresenceTest {
 
     private static final String PAGE = "page";
     private static final String ANN = "{\"name\":\"Ann\"}";
@@ -68,7 +68,7 @@ final class SharedPresenceTest {
         synchronise();
         assertEquals(Map.of(7L, ANN, 8L, BOB), seenBy(ann));
         ann.session().close();
-        pass(SharedPresence.PAUSE_NANOS);
+        pass(ReplicatedPresence.PAUSE.toNanos());
         assertEquals(Map.of(8L, BOB), seenBy(bob));
     }
 
@@ -81,7 +81,7 @@ final class SharedPresenceTest {
             ann.say(7, clock, "{\"cursor\":" + clock + "}");
         }
         assertEquals(1, dublin.stats().localEvents() - before);
-        pass(SharedPresence.PAUSE_NANOS);
+        pass(ReplicatedPresence.PAUSE.toNanos());
         assertEquals(2, dublin.stats().localEvents() - before);
         assertEquals(Map.of(7L, "{\"cursor\":100}"), seenBy(bob));
     }
@@ -92,10 +92,10 @@ final class SharedPresenceTest {
         ann.say(7, 1, ANN);
         synchronise();
         Browser bob = Browser.open(inMadrid, PAGE, "bob");
-        now += SharedPresence.LEASE.toNanos() / 2;
+        now += ReplicatedPresence.LEASE.toNanos() / 2;
         inMadrid.resume();
         assertEquals(Map.of(7L, ANN), seenBy(bob));
-        now += SharedPresence.LEASE.toNanos();
+        now += ReplicatedPresence.LEASE.toNanos();
         inMadrid.resume();
         assertEquals(Map.of(), seenBy(bob));
     }
@@ -109,8 +109,8 @@ final class SharedPresenceTest {
         Browser second = Browser.open(inMadrid, PAGE, "ann");
         second.say(7, 2, ANN);
         first.session().close();
-        pass(SharedPresence.PAUSE_NANOS);
-        pass(SharedPresence.PAUSE_NANOS);
+        pass(ReplicatedPresence.PAUSE.toNanos());
+        pass(ReplicatedPresence.PAUSE.toNanos());
         assertEquals(Map.of(7L, ANN), seenBy(bob));
         assertEquals(Map.of(7L, ANN), seenBy(Browser.open(inDublin, PAGE, "carol")));
     }

@@ -8,9 +8,9 @@ import org.crdt4j.replica.Subscription;
 import org.crdt4j.yjs.ReplicatedYDocument;
 
 /** Where the document of a room is kept, and how the room reaches those of other processes. Thread-safe. */
-interface Place {
+interface DocumentBackend {
 
-    /** Returns the handle of the name, whatever its generation. */
+    /** Returns a handle that follows the name to the next document after a deletion. */
     ReplicatedYDocument named();
 
     /** Returns whether the document has what is stored elsewhere. Until then no browser is told that it is synchronised. */
@@ -19,7 +19,7 @@ interface Place {
     /** Returns how often the space around the document was deleted. */
     int deletions();
 
-    /** Returns the close code for the browsers once this place can store nothing more; 0 until then. */
+    /** Returns the close code for the browsers once this backend can store nothing more; 0 until then. */
     int closeCode();
 
     /** Applies the update of a user to a handle of the document. */

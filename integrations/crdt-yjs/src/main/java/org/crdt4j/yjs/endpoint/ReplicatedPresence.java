@@ -14,18 +14,23 @@ import org.crdt4j.crdt.RegisterChange;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.presence.PendingStates;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
 /**
  * Shares the awareness states of browsers between the nodes that serve a document, in an expiring map. If a node fails, its users disappear
  * after the lease. Thread-safe.
  */
-final class SharedPresence {
+final class ReplicatedPresence {
 
     /** Browsers repeat their state every 15 seconds. */
     static final Duration LEASE = Duration.ofSeconds(40);
 
     /** A cursor moves with every keystroke; other nodes receive its position a few times per second. */
-    static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final String PREFIX = "yjs-presence/";
@@ -36,18 +41,21 @@ final class SharedPresence {
     private final LongSupplier nanoTime;
     private final ReplicatedExpiringMap<Long, Map.Entry<Long, String>> states;
 
-    /* Guarded by this. */
-    private final Map<Long, ClientState> waiting = new HashMap<>();
-    private long nextWrite;
+    private final RankedLock lock = new RankedLock(Rank.LEAF);
+
+    @GuardedBy("lock")
+    private final PendingStates<ClientState> pending;
+
+    @GuardedBy("lock")
     private long nextExpiry;
 
-    SharedPresence(Replica replica, String document, LongSupplier nanoTime) {
+    ReplicatedPresence(Replica replica, String document, LongSupplier nanoTime) {
         this.replica = replica;
         this.name = PREFIX + document;
         this.nanoTime = nanoTime;
         this.states = replica.expiringMap(name);
-        this.nextWrite = nanoTime.getAsLong();
-        this.nextExpiry = nextWrite;
+        this.nextExpiry = nanoTime.getAsLong();
+        this.pending = new PendingStates<>(PAUSE, nextExpiry);
     }
 
     /** Registers a listener for the states of clients: first the present ones, then each change, including those of this node. */
@@ -79,8 +87,11 @@ final class SharedPresence {
     /** Sends the states of this node's clients to other nodes, immediately or a moment later with {@link #resume}. */
     void send(Map<Long, ClientState> news) {
         if (!news.isEmpty()) {
-            synchronized (this) {
-                waiting.putAll(news);
+            lock.lock();
+            try {
+                pending.addAll(news);
+            } finally {
+                lock.unlock();
             }
             resume();
         }
@@ -88,19 +99,18 @@ final class SharedPresence {
 
     /** Sends deferred states if they are due. */
     void resume() {
-        Map<Long, ClientState> due = Map.of();
+        Map<Long, ClientState> due;
         boolean expires;
-        synchronized (this) {
+        lock.lock();
+        try {
             long now = nanoTime.getAsLong();
-            if (!waiting.isEmpty() && now - nextWrite >= 0) {
-                due = Map.copyOf(waiting);
-                waiting.clear();
-                nextWrite = now + PAUSE_NANOS;
-            }
+            due = pending.takeDue(now);
             expires = now - nextExpiry >= 0;
             if (expires) {
                 nextExpiry = now + EXPIRY_NANOS;
             }
+        } finally {
+            lock.unlock();
         }
         write(due);
         if (expires) {
@@ -111,7 +121,7 @@ final class SharedPresence {
     /* A node may close its replica before the last browser has left. Its users then expire at the other nodes. */
     private static void whileOpen(Runnable action) {
         try {
-            action.run();
+            ApplicationCode.run(action); // it may call the listeners of the replica
         } catch (IllegalStateException closed) {
             LOGGER.log(Level.DEBUG, "the presence of users is not sent to other nodes", closed);
         }
@@ -120,9 +130,11 @@ final class SharedPresence {
     /** Sends all deferred states immediately. */
     void finish() {
         Map<Long, ClientState> due;
-        synchronized (this) {
-            due = Map.copyOf(waiting);
-            waiting.clear();
+        lock.lock();
+        try {
+            due = pending.takeAll();
+        } finally {
+            lock.unlock();
         }
         write(due);
     }

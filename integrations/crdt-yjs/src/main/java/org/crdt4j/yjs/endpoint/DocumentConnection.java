@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.yjs.endpoint;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.crdt4j.spaces.socket.Handshake;
+import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.SerialQueue;
+import org.crdt4j.yjs.wire.ByteInput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One document on one socket: its token, the grant for it, and the session while that lasts. A queue handles the messages of the browser and
+ * the answers of the access function. Methods that other threads may call say so, and never wait for that queue.
+ */
+final class DocumentConnection implements YConnection {
+
+    private static final long LONGEST_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The part of a socket that carries a document, with what its protocol says about access. Thread-safe. */
+    interface Channel extends YConnection {
+
+        /** Tells the browser its rights. */
+        void granted(YAccess access);
+
+        /** Asks the browser for a new token. */
+        default void askForToken() {}
+    }
+
+    /** A call of the access function. Calls may overlap, and the answer to the one that began last counts. */
+    private record Question(long number, String token) {}
+
+    /** An answer that lets the user in. The times count only if the grant has a validity. */
+    private record Permission(long question, YGrant grant, long noticeAt, long endsAt) {
+
+        boolean isPast(long time, long now) {
+            return grant.validity() != null && now - time >= 0;
+        }
+    }
+
+    final String document;
+    private final YEditors editors;
+    private final Handshake handshake;
+    private final Protocol protocol;
+    private final Channel channel;
+    private final SerialQueue queue;
+    private final AtomicReference<Question> latestQuestion = new AtomicReference<>(new Question(0, ""));
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /* Only the queue writes these two. */
+    private volatile Permission permission = new Permission(0, YGrant.none(), 0, 0);
+    private volatile @Nullable YSession session;
+
+    /* The permission for which a new token was requested. Only the timer uses it. */
+    private @Nullable Permission noticed;
+
+    DocumentConnection(
+            YEditors editors,
+            String document,
+            Handshake handshake,
+            Protocol protocol,
+            Channel channel,
+            SerialQueue queue) {
+        this.editors = editors;
+        this.document = document;
+        this.handshake = handshake;
+        this.protocol = protocol;
+        this.channel = channel;
+        this.queue = queue;
+    }
+
+    /** Asks the access function with the first token or a new one. The first grant opens the document. */
+    void authenticate(String token) {
+        if (!editors.isName(document)) {
+            close(YSession.INVALID, "the name of the document is empty, too long or not printable");
+            return;
+        }
+        Question question = latestQuestion.updateAndGet(before -> new Question(before.number + 1, token));
+        if (!editors.add(this)) { // first, so that no change of access is missed
+            close(YSession.RECONNECT, "the server stops");
+        } else if (isClosed()) {
+            editors.remove(this);
+        } else {
+            closeOnFailure(() -> take(ask(question), true));
+        }
+    }
+
+    /**
+     * Asks the access function again, on the calling thread. A refusal ends the session at once. Other rights apply to the messages that arrive
+     * from now on. Thread-safe.
+     */
+    void recheck() {
+        if (!isClosed()) {
+            closeOnFailure(() -> {
+                Permission answer =
+                        ask(latestQuestion.updateAndGet(before -> new Question(before.number + 1, before.token)));
+                queue.executeHereIfIdle(() -> closeOnFailure(() -> take(answer, false)));
+            });
+        }
+    }
+
+    private Permission ask(Question question) {
+        YGrant grant = editors.grant(YRequest.of(document, question.token, handshake));
+        if (grant.access() == YAccess.NONE && question.number > permission.question) {
+            close(YSession.FORBIDDEN, "no access to this document");
+        }
+        Duration validity = grant.validity();
+        long nanos = validity == null ? 0 : validity.toNanos();
+        long endsAt = editors.rooms.nanoTime.getAsLong() + nanos;
+        return new Permission(question.number, grant, endsAt - Math.min(LONGEST_NOTICE_NANOS, nanos / 2), endsAt);
+    }
+
+    private void take(Permission answer, boolean browserWaits) {
+        Permission before = permission;
+        if (isClosed() || answer.question < before.question) {
+            return;
+        }
+        permission = answer;
+        YGrant grant = answer.grant;
+        if (browserWaits || grant.access() != before.grant.access()) {
+            channel.granted(grant.access());
+        }
+        YSession.Editor editor = new YSession.Editor(grant.access(), grant.user(), grant.author());
+        YSession present = session;
+        if (present != null) {
+            present.setEditor(editor);
+            return;
+        }
+        YSession opened = editors.rooms.enter(document, room -> new YSession(room, this, protocol, editor));
+        session = opened;
+        if (isClosed()) {
+            opened.close();
+        } else {
+            opened.begin();
+        }
+    }
+
+    private void closeOnFailure(Runnable step) {
+        try {
+            step.run();
+        } catch (StoreException outage) { // every browser repeats this every few seconds
+            YSession.LOGGER.log(Level.WARNING, () -> "the document '" + document + "' cannot be loaded now: " + outage);
+            close(YSession.FAILED, "the store does not answer");
+        } catch (RuntimeException failure) {
+            YSession.LOGGER.log(Level.ERROR, "opening the document '" + document + "' failed", failure);
+            close(YSession.FAILED, "the server failed");
+        }
+    }
+
+    /** Thread-safe. */
+    boolean mayWrite() {
+        return permission.grant.access() == YAccess.WRITE && !isClosed();
+    }
+
+    void receive(long kind, ByteInput in) {
+        closeIfExpired(editors.rooms.nanoTime.getAsLong()); // the timer may be late
+        YSession present = session;
+        if (present == null || isClosed()) {
+            return;
+        }
+        if (kind == Messages.STATELESS && protocol == Protocol.HOCUSPOCUS) {
+            editors.tell(new YMessage(
+                    document,
+                    permission.grant,
+                    in.string(),
+                    answer -> present.sendStateless(Messages.stateless(answer))));
+        } else {
+            present.receive(kind, in);
+        }
+    }
+
+    /** Asks for a new token shortly before the grant ends, and closes the document when it has ended. The timer calls this. */
+    void tick(long now) {
+        closeIfExpired(now);
+        Permission present = permission;
+        if (present.isPast(present.noticeAt, now) && present != noticed && !isClosed()) {
+            noticed = present;
+            channel.askForToken();
+        }
+    }
+
+    private void closeIfExpired(long now) {
+        Permission present = permission;
+        if (present.isPast(present.endsAt, now)) {
+            close(YSession.RECONNECT, "the access has expired");
+        }
+    }
+
+    @Override
+    public void send(byte[] message) {
+        channel.send(message);
+    }
+
+    @Override
+    public boolean isReady() {
+        return channel.isReady();
+    }
+
+    /** Thread-safe. */
+    boolean isClosed() {
+        return isClosed.get();
+    }
+
+    /** Closes the document, and tells the browser why. Thread-safe. */
+    @Override
+    public void close(int code, String reason) {
+        if (!isClosed.getAndSet(true)) {
+            close();
+            channel.close(code, reason);
+        }
+    }
+
+    /** Closes the document because the browser has left. Thread-safe. */
+    void close() {
+        isClosed.set(true);
+        editors.remove(this);
+        YSession present = session;
+        if (present != null) {
+            present.close();
+        }
+    }
+}
