@@ -2,6 +2,7 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,6 +94,17 @@ class DivergenceTest {
                                 difference.here().dots(), difference.there().dots())
                                 .stream())
                         .toList()));
+    }
+
+    @Test
+    void alarm_doesNotNameAnInternalObject() {
+        firstLife.compaction().watermark("places", Instant.ofEpochMilli(1));
+        secondLife.set("basket").add("bread");
+        meet();
+        Divergence divergence = heardBySecond.get(0);
+        assertEquals(
+                "(internal data of crdt4j)", divergence.differences().get(0).name());
+        assertFalse(divergence.toString().contains("watermarks"), divergence::toString);
     }
 
     @Test

@@ -19,9 +19,11 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.ReplicaContext;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.StaleReplicaException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Retirements;
+import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.set.GrowOnlySet;
 import org.junit.jupiter.api.Test;
 
@@ -309,6 +311,23 @@ class RetirementTest {
         countIn(asia);
         Talk.among(eu, us, asia);
         assertCounts(4, eu, us, asia);
+    }
+
+    @Test
+    void refusalOfTheRetirements_doesNotNameTheirObject() {
+        countIn(eu, us, asia);
+        Talk.among(eu, us, asia);
+        eu.retire(asia.id());
+        ReplicaId faulty = ReplicaId.of(9);
+        AddWinsSet<String> set =
+                AddWinsSet.<String>type().create(ReplicaContext.of(faulty, new HybridClock(() -> Instant.EPOCH)));
+        byte[] content =
+                Codec.standard().plain().encode(AddWinsSet.<String>type().format(), set.add("text"));
+        Message.Row row = Message.Row.ofDelta(Retirements.OBJECT, AddWinsSet.type(), content);
+        byte[] push = Talk.encode(new Message.Push(faulty, 1, 1, 0, row));
+        String message =
+                assertThrows(CrdtException.class, () -> eu.receive(push)).getMessage();
+        assertTrue(message.startsWith("the library's internal data is "), message);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.listen.Sinks;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaCounters;
 
 /** Tells the application that a peer has refused changes of this replica. Guarded by the replica's lock. */
@@ -63,13 +64,15 @@ public final class RefusedByPeers {
     }
 
     private void report(RefusalNotice notice) {
-        String message = PrintableText.escape("replica " + notice.by() + " refuses this replica's changes of '"
-                + notice.object() + "'. They stay here, and are sent again. Its reason: " + notice.reason());
+        String message = PrintableText.escape(
+                "replica " + notice.by() + " refuses this replica's changes of " + ObjectNames.quoted(notice.object())
+                        + ". They stay here, and are sent again. Its reason: " + notice.reason());
         counters.add(Metric.REFUSED_BY_PEERS);
         long count = counters.get(Metric.REFUSED_BY_PEERS);
         if (Long.bitCount(count) == 1) {
             LOGGER.log(Level.WARNING, "{0}: {1} (refusals so far: {2})", name, message, count);
         }
-        listeners.tell(new Refusal(notice.object(), notice.kind().exception(message)));
+        listeners.tell(
+                new Refusal(ObjectNames.shown(notice.object()), notice.kind().exception(message)));
     }
 }

@@ -4,6 +4,7 @@ package org.crdt4j.replica.expiry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,12 +111,19 @@ final class ExpiryLog {
         String[] parts = text.split(" ", -1);
         try {
             return parts.length == 3 && parts[0].equals(kind.name())
-                    ? Optional.of(new Note(page, kind, VersionVector.parse(parts[1]), VersionVector.parse(parts[2])))
-                            .filter(note -> note.event.size() == 1)
+                    ? latestEvent(VersionVector.parse(parts[1]))
+                            .map(event -> new Note(page, kind, event, VersionVector.parse(parts[2])))
                     : Optional.empty();
         } catch (CorruptDataException malformed) {
             return Optional.empty();
         }
+    }
+
+    /* The repair after a restore splits the version of an event: the old identity keeps the earlier numbers. */
+    private static Optional<VersionVector> latestEvent(VersionVector version) {
+        return version.origins().stream()
+                .max(Comparator.comparingLong(version::get))
+                .map(origin -> VersionVector.of(origin, version.get(origin)));
     }
 
     /** Deletes the pages whose time is over. */

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.CountStore;
 import org.crdt4j.counter.PnCounter;
 import org.crdt4j.counter.Rights;
@@ -19,9 +23,11 @@ import org.crdt4j.counter.Tally;
 import org.crdt4j.crdt.LatticeValue;
 import org.crdt4j.crdt.RemoveWins;
 import org.crdt4j.document.FieldStore;
+import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.flag.GrowOnlyFlag;
 import org.crdt4j.log.LogStore;
 import org.crdt4j.map.KeyStore;
+import org.crdt4j.replica.store.RetirementTable;
 import org.crdt4j.sequence.Item;
 import org.crdt4j.sequence.SequenceStore;
 import org.crdt4j.set.Elements;
@@ -34,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the first event that moves
  * @param next the new identity
+ * @param includesTexts whether the elements of sets are texts of the library, whose words may be versions
  */
-record Renaming(Dot first, ReplicaId next) {
+record Renaming(Dot first, ReplicaId next, boolean includesTexts) {
 
     /** Thrown for content that cannot be renamed, because it refers to events in a way that is not known here. */
     static final class Unsupported extends RuntimeException {
@@ -44,6 +51,11 @@ record Renaming(Dot first, ReplicaId next) {
         Unsupported() {
             super("content that cannot be renamed", null, false, false);
         }
+    }
+
+    /** Returns the renaming for an internal object. */
+    Renaming withTexts() {
+        return new Renaming(first, next, true);
     }
 
     /**
@@ -64,6 +76,8 @@ record Renaming(Dot first, ReplicaId next) {
             return new PnCounter.Tallies(totals(now.ups(), earlier.ups()), totals(now.downs(), earlier.downs()));
         } else if (content instanceof Rights now && before instanceof Rights earlier) {
             return now.renamed(earlier, first.replica(), next);
+        } else if (content instanceof RetirementTable retirements) {
+            return retirements.renamed(first, next);
         } else if (content instanceof Elements<?>
                 || content instanceof TwoPhaseSet.Phases<?>
                 || content instanceof GrowOnlyFlag.State
@@ -133,7 +147,7 @@ record Renaming(Dot first, ReplicaId next) {
         BiConsumer<K, S> add = (key, store) -> {
             S renamed = of(store, before instanceof DotMap<?, ?> earlier ? earlier.get(key) : null);
             if (!renamed.isEmpty()) {
-                keys.add(key);
+                keys.add(includesTexts && store instanceof DotSet && !renamed.equals(store) ? element(key) : key);
                 stores.add(renamed);
             }
         };
@@ -148,6 +162,31 @@ record Renaming(Dot first, ReplicaId next) {
             });
         }
         return DotMap.of(keys, stores, false);
+    }
+
+    @SuppressWarnings("unchecked") // a text stays a text
+    private <E> E element(E element) {
+        return element instanceof String text
+                ? (E) Stream.of(text.split(" ", -1)).map(this::word).collect(Collectors.joining(" "))
+                : element;
+    }
+
+    /* A version still covers the same events, of which some now have the other identity. */
+    private String word(String word) {
+        try {
+            VersionVector version = VersionVector.parse(word);
+            long last = version.get(first.replica());
+            return last < first.counter()
+                    ? word
+                    : CausalContext.of(version.with(next, last))
+                            .minus(new CausalContext.Builder()
+                                    .add(first.replica(), first.counter(), last)
+                                    .build())
+                            .vector()
+                            .toText();
+        } catch (CorruptDataException notAVersion) {
+            return word;
+        }
     }
 
     private <S extends DotStore<S>> KeyStore<S> key(KeyStore<S> key, @Nullable Object before) {

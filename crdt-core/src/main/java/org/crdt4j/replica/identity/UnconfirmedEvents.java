@@ -32,9 +32,9 @@ import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.Openings;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.store.Retirements;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -306,7 +306,7 @@ public final class UnconfirmedEvents {
     void moveTo(long first, ReplicaId next) {
         checkNotStuck();
         ReplicaId old = state.id();
-        Renaming renaming = new Renaming(new Dot(old, first), next);
+        Renaming renaming = new Renaming(new Dot(old, first), next, false);
         if (state.received().floor().get(old) >= first) {
             throw stuck(first, "an object that was deleted and dropped");
         }
@@ -320,6 +320,7 @@ public final class UnconfirmedEvents {
         end();
         state.received().forget(events(old, first, last));
         state.received().fill(next, last);
+        state.received().retirements().rename(renaming.first(), next);
         renamed.forEach((before, after) -> {
             state.history().index().remove(old, before.clock().contiguous(old));
             state.replace(before, after);
@@ -341,7 +342,7 @@ public final class UnconfirmedEvents {
                 .map(ofOpening -> ofOpening.get(entry))
                 .filter(before -> before != null && before.event < first)
                 .findFirst()
-                .orElseThrow(() -> stuck(first, "'" + entry.name() + "'"));
+                .orElseThrow(() -> stuck(first, ObjectNames.quoted(entry.name())));
     }
 
     private DuplicateReplicaException stuck(long first, String object) {
@@ -361,15 +362,13 @@ public final class UnconfirmedEvents {
                 new MutableCausalContext(entry.clock().snapshot().minus(events(old, before.event + 1, last)));
         clock.fill(renaming.next(), last);
         try {
-            if (entry.name().equals(Retirements.OBJECT)) { // a retirement names its own event
-                throw new Renaming.Unsupported();
-            }
+            Renaming ofContent = ObjectNames.isInternal(entry.name()) ? renaming.withTexts() : renaming;
             ObjectEntry<T, D, C> renamed =
-                    entry.with(renaming.of(entry.content(), before.content), new ObjectContext(state, clock));
+                    entry.with(ofContent.of(entry.content(), before.content), new ObjectContext(state, clock));
             renamed.raiseFloor(entry.floor());
             return renamed;
         } catch (Renaming.Unsupported | ArithmeticException failure) {
-            throw stuck(renaming.first().counter(), "'" + entry.name() + "'");
+            throw stuck(renaming.first().counter(), ObjectNames.quoted(entry.name()));
         }
     }
 

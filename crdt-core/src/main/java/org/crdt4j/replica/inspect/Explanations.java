@@ -18,6 +18,7 @@ import org.crdt4j.replica.large.LargeRow;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.EventHistory;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.Received;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.unreadable.UnreadableEntry;
@@ -42,10 +43,11 @@ public final class Explanations {
         Set<String> together = new TreeSet<>(
                 history.atomic().unit(entry.name(), VersionVector.empty()).names());
         together.remove(entry.name());
+        together.removeIf(ObjectNames::isInternal);
         List<RuntimeException> failures = new ArrayList<>();
         long bytes = bytes(entry, failures);
         return new Explanation(
-                entry.name(),
+                ObjectNames.shown(entry.name()),
                 entry.type().name(),
                 failures.isEmpty()
                         ? text(entry)

@@ -10,6 +10,7 @@ import org.crdt4j.crdt.WireInput;
 import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +87,8 @@ public final class PieceReceiver {
         assemblies.restore(piece, joins.entryOf(piece.row()), state.codec());
         if (piece.isLast()) {
             if (!join(piece, header)) {
-                throw WireInput.corrupt(
-                        "a large row of '" + piece.row().name() + "' that builds on what was never stored");
+                throw WireInput.corrupt("a large row of "
+                        + ObjectNames.quoted(piece.row().name()) + " that builds on what was never stored");
             }
             noteRemovals(piece);
             state.restoreLastEvent(

@@ -115,10 +115,15 @@ public sealed interface Message {
             return new Row(name, type, clock, leftOut, content, newFloor);
         }
 
+        /** Returns whether a name is that of an object of the library. */
+        public static boolean isInternal(String name) {
+            return name.startsWith("\u0000");
+        }
+
         /** Returns the exception for an internal object that has another type here. */
         public IncompatibleTypeException incompatible(CrdtType<?, ?, ?> present) {
-            return new IncompatibleTypeException("'" + name + "' is " + Article.with(present.name()) + " here, and "
-                    + Article.with(type) + " at the peer");
+            return new IncompatibleTypeException("the library's internal data is " + Article.with(present.name())
+                    + " here, and " + Article.with(type) + " at the peer");
         }
 
         /** Returns the row of a push, whose content is a delta. */

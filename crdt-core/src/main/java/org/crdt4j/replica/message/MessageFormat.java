@@ -433,8 +433,8 @@ public final class MessageFormat implements WireFormat<Message> {
             long last = in.readCount();
             Message.Row row = readRow(in);
             if (previous >= first || last > more || !names.add(row.name())) {
-                throw WireInput.corrupt("an event from " + first + " that is " + last + ", after " + previous + ", on '"
-                        + row.name() + "'");
+                throw WireInput.corrupt("an event from " + first + " that is " + last + ", after " + previous
+                        + (Message.Row.isInternal(row.name()) ? "" : ", on '" + row.name() + "'"));
             }
             parts.add(new Message.Part(previous, first + last, row));
         }

@@ -28,6 +28,7 @@ import org.crdt4j.replica.listen.Sinks;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.sync.Comparison;
 import org.crdt4j.replica.sync.Reactions;
@@ -218,8 +219,8 @@ public final class Reconciliation implements Comparison {
             List<Divergence.Difference> differences) {
         CausalContext here = visibleDots(mine);
         CausalContext there = visibleDots(theirs);
-        Divergence.Difference difference =
-                new Divergence.Difference(mine.name(), side(mine, here.minus(there)), side(theirs, there.minus(here)));
+        Divergence.Difference difference = new Divergence.Difference(
+                ObjectNames.shown(mine.name()), side(mine, here.minus(there)), side(theirs, there.minus(here)));
         if (draft.unite(theirs)) {
             differences.add(difference);
         }

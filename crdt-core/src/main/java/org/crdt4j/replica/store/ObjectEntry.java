@@ -195,7 +195,7 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
 
     public final void checkType(CrdtType<?, ?, ?> wanted) {
         if (!type.name().equals(wanted.name())) {
-            throw new IllegalArgumentException("'" + name + "' is " + Article.with(type.name()) + ", not "
+            throw new IllegalArgumentException(ObjectNames.quoted(name) + " is " + Article.with(type.name()) + ", not "
                     + Article.with(wanted.name()) + ": take another name");
         }
     }

@@ -2,15 +2,29 @@
 package org.crdt4j.replica.store;
 
 import java.util.Objects;
+import org.crdt4j.replica.message.Message;
 
 /** The rules for the names of application objects. */
 public final class ObjectNames {
 
+    /** What applications are told in place of the name of an internal object. */
+    private static final String INTERNAL = "(internal data of crdt4j)";
+
     private ObjectNames() {}
+
+    /** Returns the name that a report to the application has for an object. */
+    public static String shown(String name) {
+        return isInternal(name) ? INTERNAL : name;
+    }
+
+    /** Returns the words for an object in a message: its name in quotes, unless it is internal. */
+    public static String quoted(String name) {
+        return isInternal(name) ? "the library's internal data" : "'" + name + "'";
+    }
 
     /** Whether a name is reserved for an object of the library, see {@link InternalSet}. */
     public static boolean isInternal(String name) {
-        return name.startsWith("\u0000");
+        return Message.Row.isInternal(name);
     }
 
     /** Rejects a name that an application cannot use. */

@@ -55,12 +55,14 @@ public final class ReplicaCounters {
         return refusedParts;
     }
 
-    /** Returns the parts refused since the previous call. */
+    /** Returns the parts refused since the previous call, for the application. */
     public List<Refusal> takeRefusedParts() {
         if (refusedParts.isEmpty()) {
             return List.of();
         }
-        List<Refusal> taken = List.copyOf(refusedParts);
+        List<Refusal> taken = refusedParts.stream()
+                .map(part -> new Refusal(ObjectNames.shown(part.object()), part.reason()))
+                .toList();
         refusedParts.clear();
         return taken;
     }

@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.SharedIdentities;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.crdt.LatticeCrdt;
@@ -103,6 +105,17 @@ public final class RetirementTable implements Delta<RetirementTable> {
     /** Returns the retirements, ordered by the retired replica. The caller must not change the list. */
     List<Retirement> rows() {
         return Arrays.asList(rows);
+    }
+
+    /** Returns the table after the events of a replica from one on have moved to another identity. */
+    public RetirementTable renamed(Dot first, ReplicaId next) {
+        Retirement[] renamed = rows().stream()
+                .map(row -> row.by().equals(first.replica()) && row.event() >= first.counter()
+                        ? new Retirement(row.gone(), row.last(), next, row.event(), row.isProvisional())
+                        : row)
+                .sorted(ORDER)
+                .toArray(Retirement[]::new);
+        return new RetirementTable(renamed, others);
     }
 
     @Override

@@ -110,6 +110,13 @@ public final class Retirements {
         }
     }
 
+    /** Follows the object when the events of a replica from one on move to another identity. */
+    public void rename(Dot first, ReplicaId next) {
+        RetirementTable renamed = table.renamed(first, next);
+        table = RetirementTable.EMPTY;
+        addAll(renamed);
+    }
+
     List<Retirement> all() {
         return byAuthor;
     }

@@ -36,8 +36,8 @@ public final class UnencodableObjects {
             reasons.put(entry.name(), reason);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "object '" + PrintableText.escape(entry.name())
-                            + "' has something that cannot be encoded: peers do not get the object, and no"
+                    PrintableText.escape(ObjectNames.quoted(entry.name()))
+                            + " has something that cannot be encoded: peers do not get the object, and no"
                             + " snapshot takes the place of the records. "
                             + PrintableText.escape(reason));
         }
@@ -45,10 +45,10 @@ public final class UnencodableObjects {
 
     /** Returns the exception for an object that is too large for a peer of 0.1.0. */
     public static LimitExceededException tooLarge(ObjectEntry<?, ?, ?> entry) {
-        return new LimitExceededException(
-                "'" + entry.name() + "', " + Article.with(entry.type().name())
-                        + ", is too large for a message, and the peer runs a version that takes it only whole: update"
-                        + " the peer");
+        return new LimitExceededException(ObjectNames.quoted(entry.name()) + ", "
+                + Article.with(entry.type().name())
+                + ", is too large for a message, and the peer runs a version that takes it only whole: update"
+                + " the peer");
     }
 
     /** Returns the number of encoding failures by exception name. */

@@ -22,6 +22,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ public final class RowJoin implements Assemblies.Join {
     /** Joins a stored row. */
     void restore(Message.Row row, VersionVector header) {
         if (!joinRow(unreadable.entryOf(row), row, header, HybridTimestamp.MAX)) {
-            throw WireInput.corrupt("a row of '" + row.name() + "' that builds on what was never stored");
+            throw WireInput.corrupt(
+                    "a row of " + ObjectNames.quoted(row.name()) + " that builds on what was never stored");
         }
     }
 

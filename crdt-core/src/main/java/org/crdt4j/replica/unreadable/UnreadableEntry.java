@@ -22,6 +22,7 @@ import org.crdt4j.error.IncompatibleTypeException;
 import org.crdt4j.replica.message.Fingerprint;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,7 @@ public final class UnreadableEntry extends ObjectEntry<UnreadableEntry.Content, 
     /** Returns an exception that explains why this object cannot be read. */
     public IncompatibleTypeException refusal() {
         return new IncompatibleTypeException(
-                "'" + name() + "' cannot be read here, and is kept as it came: " + reason.getMessage());
+                ObjectNames.quoted(name()) + " cannot be read here, and is kept as it came: " + reason.getMessage());
     }
 
     @Override

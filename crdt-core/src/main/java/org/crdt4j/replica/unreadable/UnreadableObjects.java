@@ -35,6 +35,7 @@ import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.store.FutureTimes;
 import org.crdt4j.replica.store.ObjectContext;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
@@ -236,7 +237,8 @@ public final class UnreadableObjects {
 
     /** Returns the objects that cannot be read, with the reasons. */
     public List<Refusal> refusals() {
-        return all().map(entry -> new Refusal(entry.name(), entry.refusal())).toList();
+        return all().map(entry -> new Refusal(ObjectNames.shown(entry.name()), entry.refusal()))
+                .toList();
     }
 
     private Stream<UnreadableEntry> all() {

@@ -27,6 +27,7 @@ import org.crdt4j.replica.large.DeltaSplitter;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ValueChecks;
 import org.jspecify.annotations.Nullable;
 
@@ -125,10 +126,11 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
         try {
             length = codec.with(none).encode(format, value).length;
         } catch (LimitExceededException other) { // it is too deep, or has too many items
-            return new LimitExceededException("'" + object + "' cannot take this value: " + other.getMessage());
+            return new LimitExceededException(
+                    ObjectNames.quoted(object) + " cannot take this value: " + other.getMessage());
         }
         return new LimitExceededException(
-                "a value of " + length + " bytes for '" + object + "', which takes up to " + most
+                "a value of " + length + " bytes for " + ObjectNames.quoted(object) + ", which takes up to " + most
                         + ": divide it, or raise " + (isOfValues ? "maxValueBytes" : "maxMessageBytes")
                         + " at every replica");
     }
@@ -157,7 +159,8 @@ public record Admission(Codec codec, HybridClock clock, ReplicaId id, String obj
     /** Adds the name of the object to an exception. */
     public static RuntimeException named(String object, RuntimeException refusal) {
         return refusal instanceof LimitExceededException
-                ? new LimitExceededException("'" + object + "' cannot be changed like this: " + refusal.getMessage())
+                ? new LimitExceededException(
+                        ObjectNames.quoted(object) + " cannot be changed like this: " + refusal.getMessage())
                 : refusal;
     }
 
