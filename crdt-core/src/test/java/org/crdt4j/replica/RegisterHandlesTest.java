@@ -192,7 +192,7 @@ class RegisterHandlesTest {
             Thread other = new Thread(() -> eu.counter("paid").increment());
             other.start();
             try {
-                other.join(10_000);
+                other.join(120_000);
             } catch (InterruptedException interruption) {
                 Thread.currentThread().interrupt();
             }

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -258,6 +259,7 @@ public final class GossipNode implements AutoCloseable {
         private boolean insecure;
         private @Nullable ThreadFactory threads;
         private @Nullable RandomGenerator random;
+        private LongSupplier nanoTime = System::nanoTime;
 
         private Builder(Participant replica) {
             this.replica = replica;
@@ -477,6 +479,12 @@ public final class GossipNode implements AutoCloseable {
             return this;
         }
 
+        /** Sets the clock of the timers, so that a test decides when a timeout is reached. */
+        Builder nanoTime(LongSupplier clock) {
+            nanoTime = clock;
+            return this;
+        }
+
         /**
          * Starts the node: it listens when this returns, and dials its seeds.
          *
@@ -508,9 +516,7 @@ public final class GossipNode implements AutoCloseable {
                 told.add(new Successions(real.replica()));
             }
             Driver driver = new Driver(
-                    new NodeSetup(config, advertised, replica, carrier, factory, System::nanoTime, source),
-                    recorder,
-                    told);
+                    new NodeSetup(config, advertised, replica, carrier, factory, nanoTime, source), recorder, told);
             Subscription changes = driver.follow();
             try {
                 PeerAddress address = driver.start().address();

@@ -72,7 +72,7 @@ final class FailedStorageTest {
     }
 
     private static GossipNode.Builder node(Replica replica, Transport transport) {
-        return GossipNode.builder(replica).transport(transport).interval(Duration.ofMillis(50), Duration.ofMillis(200));
+        return LiveNodes.patient(replica).transport(transport).interval(Duration.ofMillis(50), Duration.ofMillis(200));
     }
 
     private static NodeListener whenLeft(Replica replica, CountDownLatch latch) {

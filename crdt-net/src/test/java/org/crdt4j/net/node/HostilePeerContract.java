@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.house.Scale;
 import org.crdt4j.net.member.MemberState;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How a live node handles faulty and malicious peers: it counts and disconnects them, and continues to serve honest peers. */
 abstract class HostilePeerContract extends LiveNodes {
     private static final NodeTimers LATE_AT_ONCE = PATIENT.withHandshake(Duration.ofMillis(400));
+    private static final UnaryOperator<NodeTimers> LATE = timers -> timers.withHandshake(SkippingClock.LIMIT);
     private static final NodeTimers STALLED_SOON = PATIENT.withWrite(Duration.ofSeconds(1));
     private static final NodeLimits TIGHT = NodeLimits.standard()
             .withConnections(5, 4)
@@ -45,6 +47,7 @@ abstract class HostilePeerContract extends LiveNodes {
     private final FakeReplica victim = new FakeReplica(1);
     private final FakeReplica honest = new FakeReplica(2);
     private final Events events = new Events();
+    private final SkippingClock clock = new SkippingClock();
     private GossipNode node;
     private PeerAddress address;
 
@@ -72,6 +75,15 @@ abstract class HostilePeerContract extends LiveNodes {
     /** Starts another node, which is linked with the victim and has short timeouts. */
     private GossipNode startAnother(FakeReplica replica, NodeTimers timers, Events seen) {
         return start(builder(replica).timers(timers).limits(TIGHT).listener(seen), node);
+    }
+
+    /** Starts another node, which is linked with the victim and reaches its timeouts when the test skips time. */
+    private GossipNode startSkipping(FakeReplica replica, UnaryOperator<NodeTimers> timeouts, Events seen)
+            throws InterruptedException {
+        GossipNode other =
+                start(clock.drive(builder(replica), timeouts).limits(TIGHT).listener(seen), node);
+        assertTrue(other.awaitPeers(1, TIMEOUT));
+        return other;
     }
 
     // --- before the handshake is complete
@@ -121,11 +133,11 @@ abstract class HostilePeerContract extends LiveNodes {
     @Test
     void greetingThatNeverEnds_isDroppedInTime() throws Exception {
         byte[] hello = Frame.encode(new LinkMessage.Hello(1, STRANGER, 1));
-        PeerAddress other =
-                startAnother(new FakeReplica(4), LATE_AT_ONCE, new Events()).address();
-        try (RawPeer mute = RawPeer.dial(transport(), other);
-                RawPeer slow = RawPeer.dial(transport(), other)) {
+        GossipNode other = startSkipping(new FakeReplica(4), LATE, new Events());
+        try (RawPeer mute = RawPeer.dial(transport(), other.address());
+                RawPeer slow = RawPeer.dial(transport(), other.address())) {
             slow.send(Arrays.copyOf(hello, hello.length - 1));
+            clock.skipUntil(other, RejectReason.LATE_HANDSHAKE, 2);
             assertEquals(RejectReason.LATE_HANDSHAKE, slow.awaitEnd());
             assertEquals(RejectReason.LATE_HANDSHAKE, mute.awaitEnd());
         }
@@ -140,13 +152,13 @@ abstract class HostilePeerContract extends LiveNodes {
                 .putInt(Frame.GREETING_LIMIT - Frame.HEADER)
                 .array();
         FakeReplica talking = new FakeReplica(4);
-        GossipNode other = startAnother(talking, LATE_AT_ONCE, new Events());
+        GossipNode other = startSkipping(talking, LATE, new Events());
         try (RawPeer slow = RawPeer.dial(transport(), other.address())) {
             int sent = 0;
             while (other.stats().rejects(RejectReason.LATE_HANDSHAKE) == 0) {
                 assertTrue(sent < endless.length, "the node has waited for a whole frame");
                 slow.send(new byte[] {endless[sent++]});
-                // A round trip of updates sets the pace: sending all bytes would exceed the timeout of the node.
+                clock.skip(SkippingClock.LIMIT.dividedBy(10)); // no pause between two bytes is too long
                 honest.add("there " + sent);
                 assertTrue(talking.awaitWords("there " + sent));
                 talking.add("back " + sent);
@@ -345,7 +357,9 @@ abstract class HostilePeerContract extends LiveNodes {
             asked.addSilently("word-" + i);
         }
         Events seen = new Events();
-        GossipNode other = startAnother(asked, STALLED_SOON, seen);
+        GossipNode other = start(clock.drive(builder(asked), timers -> timers.withWrite(SkippingClock.LIMIT))
+                .limits(TIGHT)
+                .listener(seen));
         try (RawPeer greedy = RawPeer.greeted(transport(), other.address(), 66)) {
             byte[] question = Frame.encode(new Data(Data.Kind.DIGEST, "D ".getBytes(StandardCharsets.UTF_8)));
             for (int i = 0; i < 500; i++) {
@@ -355,19 +369,22 @@ abstract class HostilePeerContract extends LiveNodes {
                     replica -> replica.received().stream().filter("D "::equals).count() >= 500));
             assertTrue(other.stats().collapses() >= 400, () -> "stats " + other.stats());
             int parts = 0;
-            LinkMessage message = greedy.receive();
+            while (parts < NodeConfig.WINDOW) {
+                parts += isPart(greedy.receive()) ? 1 : 0;
+            }
+            clock.skipUntil(other, RejectReason.STALLED, 1);
+            LinkMessage message = receiveOrReject(greedy);
             while (!(message instanceof LinkMessage.Reject)) {
-                if (message instanceof Data data && data.kind() == Data.Kind.PART) {
-                    parts++;
-                }
-                if (message instanceof LinkMessage.Ping ping) {
-                    greedy.send(new LinkMessage.Pong(ping.token()));
-                }
+                parts += isPart(message) ? 1 : 0;
                 message = receiveOrReject(greedy);
             }
-            assertTrue(parts <= NodeConfig.WINDOW, parts + " parts without an acknowledgement");
+            assertEquals(NodeConfig.WINDOW, parts, "parts without an acknowledgement");
             assertTrue(seen.awaitRejected(RejectReason.STALLED, 1));
         }
+    }
+
+    private static boolean isPart(LinkMessage message) {
+        return message instanceof Data data && data.kind() == Data.Kind.PART;
     }
 
     private static LinkMessage receiveOrReject(RawPeer peer) throws Exception {

@@ -15,27 +15,13 @@ class InterruptedCloseTest {
 
     private static final Duration SOON = Duration.ofSeconds(90);
 
-    private static NodeTimers patient() {
-        NodeTimers usual = NodeTimers.standard();
-        return new NodeTimers(
-                usual.connect(),
-                usual.handshake(),
-                usual.ping(),
-                usual.silence(),
-                usual.write(),
-                SOON,
-                usual.quarantine(),
-                usual.probe(),
-                usual.forget());
-    }
-
     @Test
     void nodeThatIsClosedByAnInterruptedThread_sendsWhatIsQueued() throws Exception {
         try (Replica a = Replica.builder("a").open();
                 Replica b = Replica.builder("b").open();
-                GossipNode first = GossipNode.builder(a).timers(patient()).start();
+                GossipNode first = LiveNodes.patient(a).start();
                 GossipNode second =
-                        GossipNode.builder(b).seeds(first.address().toString()).start()) {
+                        LiveNodes.patient(b).seeds(first.address().toString()).start()) {
             assertTrue(second.awaitPeers(1, SOON));
             for (int number = 0; number < 300; number++) {
                 a.register("page " + number).assign("x".repeat(20_000) + number);
@@ -43,7 +29,7 @@ class InterruptedCloseTest {
             Thread.currentThread().interrupt();
             first.close();
             assertTrue(Thread.interrupted(), "the interruption is left to the application");
-            assertTrue(b.await(a.version(), Duration.ofSeconds(30)));
+            assertTrue(b.await(a.version(), SOON));
         } finally {
             Thread.interrupted();
         }

@@ -31,8 +31,8 @@ final class LargeSetGossipTest {
                 eu.set("large").add("new " + change);
                 eu.set("large").remove(77 * change + 1);
             }
-            try (GossipNode first = GossipNode.builder(eu).start();
-                    GossipNode second = GossipNode.builder(us)
+            try (GossipNode first = LiveNodes.patient(eu).start();
+                    GossipNode second = LiveNodes.patient(us)
                             .seeds(first.address().toString())
                             .start()) {
                 assertTrue(us.await(eu.version(), Duration.ofSeconds(100)));

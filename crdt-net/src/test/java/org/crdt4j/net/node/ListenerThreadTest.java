@@ -38,9 +38,9 @@ class ListenerThreadTest {
     void listenerThatDoesNotReturn_stopsNeitherReceivingNorSending() throws Exception {
         try (Replica a = Replica.builder("a").open();
                 Replica b = Replica.builder("b").open();
-                GossipNode first = GossipNode.builder(a).start();
+                GossipNode first = LiveNodes.patient(a).start();
                 GossipNode second =
-                        GossipNode.builder(b).seeds(first.address().toString()).start()) {
+                        LiveNodes.patient(b).seeds(first.address().toString()).start()) {
             assertTrue(second.awaitPeers(1, SOON));
             List<Object> told = Collections.synchronizedList(new ArrayList<>());
             b.<Integer>set("tags").onChange(change -> {
@@ -83,9 +83,9 @@ class ListenerThreadTest {
         };
         try (Replica a = Replica.builder("a").open();
                 Replica b = Replica.builder("b").open();
-                GossipNode first = GossipNode.builder(a).listener(slow).start()) {
+                GossipNode first = LiveNodes.patient(a).listener(slow).start()) {
             try (GossipNode second =
-                    GossipNode.builder(b).seeds(first.address().toString()).start()) {
+                    LiveNodes.patient(b).seeds(first.address().toString()).start()) {
                 assertTrue(entered.await(SOON.toSeconds(), TimeUnit.SECONDS));
                 assertTrue(second.awaitPeers(1, SOON));
                 a.set("tags").add(1);
@@ -103,9 +103,9 @@ class ListenerThreadTest {
     void listenerThatClosesItsNode_isNotWaitedFor() throws Exception {
         try (Replica a = Replica.builder("a").open();
                 Replica b = Replica.builder("b").open();
-                GossipNode first = GossipNode.builder(a).start();
+                GossipNode first = LiveNodes.patient(a).start();
                 GossipNode second =
-                        GossipNode.builder(b).seeds(first.address().toString()).start()) {
+                        LiveNodes.patient(b).seeds(first.address().toString()).start()) {
             CountDownLatch closed = new CountDownLatch(1);
             b.set("tags").onChange(change -> {
                 second.close();

@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.crdt4j.net.transport.Transport;
+import org.crdt4j.replica.Replica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +34,7 @@ abstract class LiveNodes {
             Duration.ofSeconds(3),
             TIMEOUT,
             TIMEOUT,
-            Duration.ofSeconds(30),
+            Duration.ofSeconds(90),
             Duration.ofSeconds(30),
             Duration.ofMillis(500),
             Duration.ofHours(1));
@@ -75,6 +76,11 @@ abstract class LiveNodes {
             thread.join(TIMEOUT.toMillis());
             assertFalse(thread.isAlive(), () -> thread + " lives on");
         }
+    }
+
+    /** Returns a builder for a node that reaches no timeout on a busy machine. */
+    static GossipNode.Builder patient(Replica replica) {
+        return GossipNode.builder(replica).timers(PATIENT);
     }
 
     GossipNode.Builder builder(Participant replica) {

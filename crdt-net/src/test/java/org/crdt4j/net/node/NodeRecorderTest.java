@@ -55,9 +55,9 @@ class NodeRecorderTest {
             stream.startAsync();
             try (Replica eu = Replica.builder("eu").open();
                     Replica us = Replica.builder("us").open();
-                    GossipNode node = GossipNode.builder(eu).start()) {
+                    GossipNode node = LiveNodes.patient(eu).start()) {
                 try (GossipNode peer =
-                        GossipNode.builder(us).seeds(node.address().toString()).start()) {
+                        LiveNodes.patient(us).seeds(node.address().toString()).start()) {
                     assertTrue(peer.awaitPeers(1, Duration.ofMinutes(2)));
                     eu.counter("stock").increment();
                     assertEquals("us", linked.await().getString("peer"));

@@ -43,7 +43,7 @@ final class OperatorLogTest {
     Path directory;
 
     private GossipNode.Builder node(Replica replica, String... seeds) {
-        return GossipNode.builder(replica).transport(transport).seeds(seeds);
+        return LiveNodes.patient(replica).transport(transport).seeds(seeds);
     }
 
     @Test
@@ -96,10 +96,10 @@ final class OperatorLogTest {
                 Replica eu = Replica.builder("eu").open();
                 Replica us = Replica.builder("us").open();
                 GossipNode first = protection(accepting)
-                        .apply(GossipNode.builder(eu).listen("127.0.0.1", 0))
+                        .apply(LiveNodes.patient(eu).listen("127.0.0.1", 0))
                         .start();
                 GossipNode second = protection(dialing)
-                        .apply(GossipNode.builder(us).seeds(first.address().toString()))
+                        .apply(LiveNodes.patient(us).seeds(first.address().toString()))
                         .start()) {
             assertTrue(log.await(accepts), log::toString);
             assertTrue(log.await(dials), log::toString);

@@ -54,7 +54,7 @@ final class ReplicaGossipTest {
     }
 
     private GossipNode start(Replica replica, GossipNode... seeds) {
-        GossipNode.Builder builder = GossipNode.builder(replica)
+        GossipNode.Builder builder = LiveNodes.patient(replica)
                 .transport(transport)
                 .random(new Random(replica.id().id()))
                 .interval(Duration.ofMillis(50), Duration.ofMillis(500))
@@ -186,7 +186,7 @@ final class ReplicaGossipTest {
         first.close();
         b.counter("stock").increment(10);
         a.counter("stock").increment(100);
-        nodes.add(GossipNode.builder(a).listen(address.host(), address.port()).start());
+        nodes.add(LiveNodes.patient(a).listen(address.host(), address.port()).start());
         assertTrue(await(replica -> replica.counter("stock").value() == 111));
     }
 

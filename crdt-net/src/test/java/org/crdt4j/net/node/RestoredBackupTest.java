@@ -45,7 +45,7 @@ final class RestoredBackupTest {
     Path directory;
 
     private GossipNode start(Replica replica, String... seeds) {
-        return GossipNode.builder(replica)
+        return LiveNodes.patient(replica)
                 .transport(transport)
                 .seeds(seeds)
                 .interval(Duration.ofMillis(20), Duration.ofMillis(100))

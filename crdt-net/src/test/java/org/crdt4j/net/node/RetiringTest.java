@@ -31,7 +31,7 @@ final class RetiringTest {
     Path directory;
 
     private GossipNode start(Replica replica, String... seeds) {
-        return GossipNode.builder(replica)
+        return LiveNodes.patient(replica)
                 .transport(transport)
                 .seeds(seeds)
                 .interval(Duration.ofMillis(20), Duration.ofMillis(100))

@@ -158,13 +158,17 @@ final class SecretGossipTest extends LiveNodes {
     @Test
     void handshakeThatNeverEnds_isDroppedInTime() throws Exception {
         Events hasty = new Events();
-        GossipNode other = start(secretly(new FakeReplica(4))
-                .timers(PATIENT.withHandshake(Duration.ofMillis(400)))
-                .listener(hasty));
+        SkippingClock clock = new SkippingClock();
+        GossipNode other =
+                start(clock.drive(secretly(new FakeReplica(4)), timers -> timers.withHandshake(SkippingClock.LIMIT))
+                        .seeds(address.toString())
+                        .listener(hasty));
+        assertTrue(other.awaitPeers(1, TIMEOUT));
         try (RawPeer slow = RawPeer.dial(network, other.address());
                 RawPeer stopped = RawPeer.dial(network, other.address())) {
             slow.send(new byte[] {(byte) 0xC4, (byte) 0xD4, 1});
             stopped.send(new LinkMessage.Handshake(LinkMessage.Handshake.Step.CHALLENGE, someHello()));
+            clock.skipUntil(other, RejectReason.LATE_HANDSHAKE, 2);
             assertTrue(hasty.awaitRejected(RejectReason.LATE_HANDSHAKE, 2));
         }
     }

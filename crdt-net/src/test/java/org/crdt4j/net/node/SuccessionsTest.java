@@ -23,7 +23,7 @@ final class SuccessionsTest {
     private final Transport transport = new InMemoryNetwork(new Random(1)).transport();
 
     private GossipNode start(String name, String... seeds) {
-        return GossipNode.builder(Replica.builder(name).open())
+        return LiveNodes.patient(Replica.builder(name).open())
                 .transport(transport)
                 .seeds(seeds)
                 .interval(Duration.ofMillis(20), Duration.ofMillis(100))

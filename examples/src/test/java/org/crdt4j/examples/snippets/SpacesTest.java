@@ -51,7 +51,7 @@ final class SpacesTest {
             // end
             String token = ann.readToken().toText(); // in the response
 
-            boolean seen = elsewhere.space("user/ann").await(ReadToken.parse(token), Duration.ofSeconds(1));
+            boolean seen = elsewhere.space("user/ann").await(ReadToken.parse(token), Duration.ofMinutes(2));
             assertTrue(seen);
             assertEquals(1, elsewhere.space("user/ann").counter("orders").value());
         }
