@@ -42,9 +42,9 @@ public final class SpaceEndpoint implements SocketEndpoint, AutoCloseable {
     /**
      * Returns a builder.
      *
-     * @param users tells who is at a client
-     * @param access says what a user may do with the space of a name. It is asked for each request and each answer, from several threads, so
-     *     keep it fast. If it throws, the client tries again later
+     * @param users identifies the user of a client
+     * @param access says what a user may do with the space of a name. It is asked for each request and each answer, from several threads, and
+     *     that connection waits meanwhile. If it throws, the client tries again later
      * @param <U> a {@code String} or a {@link Principal}; for another class, set {@link Builder#userName}
      */
     public static <U> Builder<U> builder(

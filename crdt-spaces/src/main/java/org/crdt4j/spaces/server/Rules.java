@@ -9,7 +9,7 @@ import org.crdt4j.spaces.sync.Authenticator;
 /**
  * What the application has set for an endpoint.
  *
- * @param users tells who is at a client
+ * @param users identifies the user of a client
  * @param clock the time that clients are told
  * @param pollTicks how often the store is asked for changes of the watched spaces
  * @param recheckTicks how often tokens and access are checked without a cause
