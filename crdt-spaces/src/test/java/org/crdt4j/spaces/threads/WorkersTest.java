@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 final class WorkersTest {
@@ -28,7 +29,7 @@ final class WorkersTest {
                     mayReturn.join();
                 });
                 most.accumulateAndGet(running.incrementAndGet(), Math::max);
-                Thread.yield();
+                LockSupport.parkNanos(1); // gives other tasks the chance to overlap
                 running.decrementAndGet();
                 finished.incrementAndGet();
             });
@@ -66,9 +67,13 @@ final class WorkersTest {
             inner.unlock();
         }
         outer.lock();
-        inner.lock();
-        inner.unlock();
-        outer.unlock();
+        try {
+            assertTrue(inner.tryLock());
+            inner.unlock();
+            RankedLock.checkMayTake(Rank.LEAF);
+        } finally {
+            outer.unlock();
+        }
         assertEquals(1, ApplicationCode.call(() -> 1));
     }
 }

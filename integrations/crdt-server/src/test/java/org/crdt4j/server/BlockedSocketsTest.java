@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.websocket.server.WsSci;
@@ -187,7 +188,7 @@ final class BlockedSocketsTest {
                 long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
                 while (editors.sessions(document) == 0) { // so that the edit finds an idle queue
                     assertTrue(System.nanoTime() - deadline < 0, "the document is not opened");
-                    Thread.yield();
+                    LockSupport.parkNanos(100_000);
                 }
                 send(socket, typing(document));
             }
