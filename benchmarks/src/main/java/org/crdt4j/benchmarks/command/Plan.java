@@ -317,6 +317,7 @@ final class Plan {
         List<String> workloads = Stream.of(
                         Measure.SPACES_WRITES,
                         Measure.SPACES_HOT_WRITES,
+                        Measure.SPACES_STANDBY,
                         Measure.SPACES_LISTENER,
                         Measure.SPACES_LOAD,
                         Measure.SPACES_SMALL_HEAP)

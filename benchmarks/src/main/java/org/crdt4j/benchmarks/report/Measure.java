@@ -247,6 +247,12 @@ public enum Measure {
             SPACES, "hot", "two processes, one space, 500 writes at once", "spaces-hot-writes", Target.timesFloor(2)),
     SPACES_HOT_WRITE(
             SPACES, "hot", "two processes, one space, one write at a time", "spaces-hot-write", Target.timesFloor(2)),
+    SPACES_STANDBY(
+            SPACES,
+            "standby",
+            "a commit of 8 processes, with a synchronous standby 200 ms away",
+            "spaces-standby",
+            Target.timesFloor(1.3)),
     SPACES_LISTENER(
             SPACES, "listener", "a change to a listener of another process", "spaces-listener", Target.timesFloor(1.5)),
     SPACES_LOAD(SPACES, "load", "loading a small space", "spaces-load", Target.timesFloor(2)),

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.crdt4j.jdbc.testing.PostgresCluster;
 
 /** Measures the writes, delays and heap of spaces. */
 public final class SpacesProbe {
@@ -16,7 +17,7 @@ public final class SpacesProbe {
 
     private SpacesProbe() {}
 
-    /** Runs the program. Arguments: the file to write, then some of {@code writes}, {@code hot}, {@code listener}, {@code load}, {@code heap}. */
+    /** Runs the program. Arguments: the file to write, then some of {@code writes}, {@code hot}, {@code standby}, {@code listener}, {@code load}, {@code heap}. */
     public static void main(String[] arguments) throws Exception {
         List<String> workloads = List.of(arguments).subList(1, arguments.length);
         try (Postgres database = Postgres.ofEnvironment()) {
@@ -33,6 +34,11 @@ public final class SpacesProbe {
             switch (workload) {
                 case "writes" -> entries.addAll(new Writes(database, turns).spread(spaces));
                 case "hot" -> entries.addAll(new Writes(database, turns).hot());
+                case "standby" -> {
+                    if (PostgresCluster.isInstalled()) { // with only a URL, there is no server to add a standby to
+                        entries.addAll(DistantStandby.measure(turns));
+                    }
+                }
                 case "listener" -> entries.addAll(new Delays(database, turns).listener());
                 case "load" -> entries.addAll(new Delays(database, turns).load(spaces));
                 case "heap" -> {

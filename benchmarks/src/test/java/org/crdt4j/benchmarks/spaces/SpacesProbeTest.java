@@ -27,7 +27,7 @@ class SpacesProbeTest {
     @Tag("slow")
     void everyRow_getsAFigure() throws Exception {
         assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
-        List<String> workloads = List.of("writes", "hot", "listener", "load", "heap");
+        List<String> workloads = List.of("writes", "hot", "standby", "listener", "load", "heap");
         JsonArray entries;
         try (Postgres database = new Postgres(PostgresCluster.shared().newSchema())) {
             entries = SpacesProbe.measure(database, workloads, new Turns(0, 1, Duration.ZERO), 20, 400_000);
