@@ -78,6 +78,8 @@
 
     <!-- Filled by the profiles "coverage" and "thorough". -->
     <coverage.argLine/>
+    <!-- For how long checks/processes begins new rounds. The first always runs. -->
+    <crdt4j.minutes>0</crdt4j.minutes>
     <!-- Most test classes are over before the second compiler pays: it doubles their processor time. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
     <!-- Tests of nodes wait for each other most of the time, so their modules run more at once. -->
@@ -567,6 +569,7 @@
       <modules>
         <module>checks/format</module>
         <module>examples</module>
+        <module>checks/processes</module>
         <module>checks/released</module>
         <module>checks/spring-boot-3</module>
         <module>benchmarks</module>
@@ -682,6 +685,7 @@
                 <excludeArtifact>crdt4j-format</excludeArtifact>
                 <excludeArtifact>crdt4j-examples</excludeArtifact>
                 <excludeArtifact>crdt4j-benchmarks</excludeArtifact>
+                <excludeArtifact>crdt4j-processes</excludeArtifact>
                 <excludeArtifact>crdt4j-released</excludeArtifact>
                 <excludeArtifact>crdt4j-spring-boot-3</excludeArtifact>
                 <excludeArtifact>crdt4j-stress</excludeArtifact>
@@ -758,6 +762,7 @@
       </modules>
       <properties>
         <crdt4j.scale>20</crdt4j.scale>
+        <crdt4j.minutes>20</crdt4j.minutes>
         <tests.excluded>browser</tests.excluded>
         <coverage.argLine>-Xmx6g</coverage.argLine>
         <tests.jvm>-XX:+UseSerialGC</tests.jvm>

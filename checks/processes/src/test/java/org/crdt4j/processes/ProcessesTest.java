@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.processes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.crdt4j.jdbc.testing.PostgresCluster;
+import org.crdt4j.processes.faults.Fault;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs servers and clients of spaces in real processes, with sockets, PostgreSQL and faults.
+ *
+ * <ul>
+ *   <li>{@code -Dcrdt4j.seed=7} is the seed of the first round. It fixes the settings and the faults, but not the timing.
+ *   <li>{@code -Dcrdt4j.minutes=60} goes on with the next seeds for that long.
+ *   <li>{@code -Dcrdt4j.faults=failover,delete,failover} injects only these faults, in a random order.
+ * </ul>
+ */
+final class ProcessesTest {
+
+    @Tag("slow")
+    @Test
+    void faults_breakNoPromise() throws Exception {
+        Assumptions.assumeTrue(PostgresCluster.isInstalled(), PostgresCluster.MISSING);
+        Assumptions.assumeTrue(
+                PostgresCluster.hasPgBouncer(), "real processes were NOT tested: PgBouncer is not installed");
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("crdt4j.minutes", 0));
+        long seed = Long.getLong("crdt4j.seed", 1);
+        Path rounds = Files.createDirectories(Path.of("target", "rounds").toAbsolutePath());
+        do {
+            Path folder = Files.createTempDirectory(rounds, "seed-" + seed + "-");
+            new Round(seed++, chosenFaults()).run(folder);
+            delete(folder);
+        } while (end - System.nanoTime() > 0);
+    }
+
+    private static List<Fault> chosenFaults() {
+        String names = System.getProperty("crdt4j.faults", "");
+        return names.isEmpty()
+                ? Fault.all()
+                : Stream.of(names.split(",")).map(ProcessesTest::named).toList();
+    }
+
+    private static Fault named(String name) {
+        return Fault.all().stream()
+                .filter(fault -> fault.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " is none of the faults "
+                        + Fault.all().stream().map(Fault::name).toList()));
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.processes.cluster;
+
+import java.io.IOException;
+import java.util.List;
+import org.crdt4j.processes.messages.Command;
+import org.crdt4j.processes.node.Main;
+import org.crdt4j.processes.verdict.Author;
+
+/** A server or a device. It outlasts its processes. */
+public abstract class Member implements AutoCloseable {
+    final Cluster cluster;
+    private final String name;
+    private final Link link = new Link();
+    private int starts;
+    private volatile NodeProcess process;
+
+    Member(Cluster cluster, String name) throws IOException {
+        this.cluster = cluster;
+        this.name = name;
+    }
+
+    /** Returns the arguments of {@link Main} for a process with a name. */
+    abstract List<String> arguments(String processName);
+
+    public final String name() {
+        return name;
+    }
+
+    /** Returns the way to the database, or to a server. */
+    public final Link link() {
+        return link;
+    }
+
+    public final NodeProcess process() {
+        return process;
+    }
+
+    /** Starts a process without waiting for it. The previous one must have ended. */
+    final void launch() throws IOException {
+        Author author = new Author(name + "." + ++starts, name, this instanceof Server);
+        process = new NodeProcess(author, arguments(author.name()), cluster.setup(), cluster.ledger(), cluster.log());
+    }
+
+    /** Starts a process with random traffic, and waits for it. The previous one must have ended. */
+    public final void start() throws IOException {
+        launch();
+        process.call(Command.START_TRAFFIC);
+    }
+
+    @Override
+    public void close() {
+        if (process != null) {
+            process.destroy();
+        }
+        link.close();
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.processes.node;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
+import org.crdt4j.jdbc.JdbcStore;
+import org.crdt4j.processes.messages.Command;
+import org.crdt4j.processes.messages.Report;
+import org.crdt4j.processes.messages.Setup;
+import org.crdt4j.processes.model.Content;
+import org.crdt4j.processes.model.SpaceName;
+import org.crdt4j.spaces.Space;
+import org.crdt4j.spaces.Spaces;
+import org.crdt4j.spaces.sync.SyncStatus;
+
+/** A process that keeps spaces in a file of SQLite, and synchronises them with a server. */
+final class ClientNode extends Node {
+    private final Spaces spaces;
+
+    ClientNode(String name, String user, URI endpoint, Path file, Setup setup) {
+        super(name, setup);
+        spaces = builder(user)
+                .store(JdbcStore.file(file))
+                .server(endpoint, () -> user)
+                .open();
+    }
+
+    @Override
+    Spaces spaces() {
+        return spaces;
+    }
+
+    @Override
+    boolean isServer() {
+        return false;
+    }
+
+    @Override
+    int port() {
+        return 0;
+    }
+
+    @Override
+    CompletableFuture<Void> confirm(Space space, String id, Runnable changes) {
+        return space.sync()
+                .confirm(() -> space.confirm(changes).thenRun(() -> Reports.send(Report.Type.SAVED_ON_DEVICE, id)));
+    }
+
+    @Override
+    void catchUp(Space space) throws ExecutionException, InterruptedException, TimeoutException {
+        space.sync().synced().get(SHORT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Gives up refused changes, as the manual tells an application to. */
+    @Override
+    Optional<String> unsettled(SpaceName space, Content content) {
+        SyncStatus status = space.in(spaces).sync().status();
+        if (space == SpaceName.READ_ONLY && status.state() == SyncStatus.State.REFUSED) {
+            reportLost(space.name(), "reset", space.in(spaces).sync().reset());
+        }
+        SyncStatus.State expected = space == SpaceName.SECRET ? SyncStatus.State.DENIED : SyncStatus.State.STORED;
+        return status.state() == expected ? Optional.empty() : Optional.of(status.toString());
+    }
+
+    @Override
+    void doChores(RandomGenerator random) {
+        SpaceName.SHARED_1.in(spaces).sync().join(Map.of("cursor", String.valueOf(random.nextInt(100))));
+    }
+
+    @Override
+    Object run(Command command, List<String> arguments) {
+        if (command != Command.RECONNECT) {
+            throw new IllegalArgumentException("a client cannot " + command);
+        }
+        spaces.reconnect();
+        return "";
+    }
+
+    @Override
+    void close() {
+        spaces.close();
+    }
+}
