@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.causality.ReplicaId;
@@ -145,6 +149,30 @@ final class RestoreOfInternalObjectsTest {
         }
         sell(replica, 1);
         return sales + 1;
+    }
+
+    @Test
+    void requestForRights_isAnsweredToTheNewIdentity() throws Exception {
+        us.boundedCounter("stock").increment(10);
+        Talk.among(eu, us);
+        Replica restored = open(EU, copy(disk));
+        sell(eu, 5);
+        Talk.among(eu, us);
+
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        Subscription events = restored.onLocalEvent(event -> asked.complete(null));
+        FutureTask<Boolean> request =
+                new FutureTask<>(() -> restored.boundedCounter("stock").requestRights(4, Duration.ofMinutes(2)));
+        new Thread(request).start();
+        asked.get(2, TimeUnit.MINUTES);
+        events.close();
+        while (!request.isDone()) {
+            Talk.among(restored, us);
+        }
+        assertTrue(request.get());
+        Talk.among(restored, us);
+        assertRepaired(5, restored, "");
+        assertEquals(BigInteger.ZERO, us.boundedCounter("stock").rights().getOrDefault(EU, BigInteger.ZERO));
     }
 
     private void pass(Duration time, Replica replica) {

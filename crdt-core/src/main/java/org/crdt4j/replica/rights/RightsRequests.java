@@ -211,10 +211,27 @@ public final class RightsRequests implements Upkeep {
     public void afterMessage() {
         answerAll();
         for (Waiter waiter : waiting) {
+            waiter.requests.replaceAll(this::forThisIncarnation);
             if (own(waiter.counter).compareTo(waiter.amount) >= 0) {
                 waiter.enough.countDown();
             }
         }
+    }
+
+    /* The repair after a restore changes the identity. No replica could use the rights that the old one got. */
+    private Request forThisIncarnation(Request request) {
+        ReplicaId id = identity.id();
+        if (request.taker.equals(id)
+                || request.taker.id() != id.id()
+                || !open.elements().contains(request)) {
+            return request;
+        }
+        Request renewed = new Request(request.giver, id, request.amount, request.until, request.counter);
+        update(set -> {
+            set.remove(request.toText());
+            set.add(renewed.toText());
+        });
+        return renewed;
     }
 
     /** Answers the requests that arrived before this replica took its identity. */
