@@ -33,7 +33,7 @@ public interface AnySpaces extends AutoCloseable {
     void change(String space, long seed, int changes);
 
     /** Stores an addition to the set {@code words}. */
-    void add(String space, String word);
+    void add(String space, String element);
 
     /** Writes until this process has replaced the log of the space by a snapshot. */
     void writeUntilSnapshot(String space);

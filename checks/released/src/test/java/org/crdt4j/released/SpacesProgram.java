@@ -125,8 +125,8 @@ public final class SpacesProgram implements AnySpaces {
     }
 
     @Override
-    public void add(String space, String word) {
-        store(space, () -> spaces.space(space).set("words").add(word));
+    public void add(String space, String element) {
+        store(space, () -> spaces.space(space).set("words").add(element));
     }
 
     @Override
