@@ -225,23 +225,26 @@ final class LiveObjects implements ObjectAccess {
                 : subscribe(interest.name(), type, first, listener);
     }
 
-    /** Runs an action once the listeners of an interest have heard all changes so far, even if the replica is closed. */
-    void afterListeners(Listeners.Interest interest, Runnable action) {
+    /**
+     * Runs an action once the listeners of an interest have heard all changes so far, even if the replica is closed. The action gets the objects
+     * as the listeners then know them.
+     */
+    void afterListeners(Listeners.Interest interest, Consumer<List<ObjectImage<?, ?, ?>>> action) {
         replicaLock.calling(() -> listeners.afterCalls(interest, action));
     }
 
     /**
-     * Takes over a listener from the replica that this one replaces. It first receives the value, or the difference between the two. That
-     * counts as a change from a peer, since the listener may wait for the thread that has replaced the replica.
+     * Takes over a listener from the replica that this one replaces. It first receives the difference between the two. That counts as a change
+     * from a peer, since the listener may wait for the thread that has replaced the replica.
      */
     Subscription takeOver(
-            LiveObjects before,
-            Listeners.Interest interest,
-            @Nullable Consumer<Object> first,
-            Consumer<ObjectChange<Object>> listener) {
-        List<ObjectImage<?, ?, ?>> known =
-                first == null ? before.replicaLock.reading(() -> before.listeners.images(interest)) : List.of();
-        return replicaLock.changing(() -> listeners.goOn(interest, known, first, listener), true);
+            Listeners.Interest interest, List<ObjectImage<?, ?, ?>> known, Consumer<ObjectChange<Object>> listener) {
+        return replicaLock.changing(() -> listeners.goOn(interest, known, listener), true);
+    }
+
+    /** Closes a subscription on another thread, for a caller that must not wait for the lock of this replica. */
+    void closeLater(Subscription subscription) {
+        replicaLock.calls.runLater(subscription::close);
     }
 
     /** Returns the states of all readable objects of the application. */

@@ -873,6 +873,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 this,
                 state,
                 replicaLock,
+                updates,
                 unreadable,
                 bytes -> protocol().reception.receive(decoder().decode(bytes)),
                 uploads);

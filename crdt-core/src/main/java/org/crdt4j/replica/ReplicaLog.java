@@ -30,6 +30,7 @@ import org.crdt4j.replica.message.Message;
 import org.crdt4j.replica.message.MessageFormat;
 import org.crdt4j.replica.message.RowFilter;
 import org.crdt4j.replica.past.Restoring;
+import org.crdt4j.replica.rights.Reclaiming;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.unreadable.UnreadableObjects;
@@ -37,6 +38,7 @@ import org.crdt4j.replica.upload.PushJoin;
 import org.crdt4j.replica.upload.UploadCheck;
 import org.crdt4j.replica.upload.Uploads;
 import org.crdt4j.replica.write.ReplicaLock;
+import org.crdt4j.replica.write.Updates;
 
 /**
  * What crdt-spaces needs to keep the changes of a replica in a shared log, to take them from clients that it does not trust, and to go back in
@@ -51,6 +53,7 @@ public final class ReplicaLog {
     private final Replica replica;
     private final ReplicaState state;
     private final ReplicaLock lock;
+    private final Updates updates;
     private final UnreadableObjects unreadable;
     private final Function<byte[], Reaction> reception;
     private final Uploads uploads;
@@ -59,12 +62,14 @@ public final class ReplicaLog {
             Replica replica,
             ReplicaState state,
             ReplicaLock lock,
+            Updates updates,
             UnreadableObjects unreadable,
             Function<byte[], Reaction> reception,
             Uploads uploads) {
         this.replica = replica;
         this.state = state;
         this.lock = lock;
+        this.updates = updates;
         this.unreadable = unreadable;
         this.reception = reception;
         this.uploads = uploads;
@@ -73,6 +78,54 @@ public final class ReplicaLog {
     /** Returns the log of a replica. It has no state, and need not be kept. */
     public static ReplicaLog of(Replica replica) {
         return replica.log();
+    }
+
+    /**
+     * Hands each local event to a log under the lock that applies it. Both arguments must be quick, and must not wait for another thread.
+     *
+     * @param events gets each event after it was applied; it must not use the replica
+     * @param changeEnded runs at the end of each change, also of one that has failed or has made no event; it may use the replica
+     */
+    @InternalApi
+    public void attach(Consumer<LocalEvent> events, Runnable changeEnded) {
+        updates.setLog(events, changeEnded);
+    }
+
+    /** Runs several calls of the replica as one change, so that no other change comes between them. Listeners hear them as changes of a peer. */
+    @InternalApi
+    public <R> R atomically(Supplier<R> calls) {
+        return lock.changing(calls, true);
+    }
+
+    /** Returns the last event of an origin that some messages contain or build on, or 0. Takes no lock, and decodes no content. */
+    @InternalApi
+    public long lastEventOf(ReplicaId origin, List<byte[]> messages) {
+        long last = 0;
+        for (byte[] bytes : messages) {
+            Message message = decode(bytes);
+            last = Math.max(last, headerOf(message).get(origin));
+            for (Message.AnyPush push : PushJoin.pushesIn(message)) {
+                last = push.origin().equals(origin) ? Math.max(last, push.last()) : last;
+            }
+        }
+        return last;
+    }
+
+    private static VersionVector headerOf(Message message) {
+        if (message instanceof Message.Rows rows) {
+            return rows.header();
+        } else if (message instanceof Message.Piece piece) {
+            return piece.header();
+        } else if (message instanceof Message.Advance end) {
+            return end.header();
+        }
+        return message instanceof Message.RangeRows rows ? rows.range().header() : VersionVector.empty();
+    }
+
+    /** Returns the replicas that have rights in any bounded counter. Visits all objects, under the lock. */
+    @InternalApi
+    public Set<ReplicaId> ownersOfRights() {
+        return lock.reading(() -> Reclaiming.owners(state.objects()));
     }
 
     /**

@@ -17,6 +17,7 @@ import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.listen.Listeners;
+import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.rights.RightsRequests;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.write.Admission;
@@ -33,7 +34,7 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     private static final ThreadLocal<@Nullable Running> UPDATING = new ThreadLocal<>();
 
     private final ObjectAccess access = new Access();
-    private final Set<Kept> listening = ConcurrentHashMap.newKeySet();
+    private final Set<MovingListener> listening = ConcurrentHashMap.newKeySet();
 
     /* An update whose code a thread is running: the name that was given to it, and the update of other objects within which it runs. */
     private record Running(
@@ -82,8 +83,8 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     protected void checkChangeable() {}
 
     /**
-     * Moves listeners to another replica. They first receive the calls that are still queued at the previous one, and then the difference between the two, including the loss of changes that the
-     * replacement lacks. A listener that began with the value receives the value again instead.
+     * Moves listeners to another replica. They first receive the calls that are still queued at the previous one, and then the difference
+     * between the two, including the loss of changes that the replacement lacks.
      *
      * @param before the previous replica; it may be closed
      * @param after its replacement
@@ -99,6 +100,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
      * @param amount the rights that are wanted here
      */
     protected void beforeAskingForRights(String counter, long amount) {}
+
+    /** {@return whether the calling thread holds the lock of any replica} By default only {@link #update} counts. */
+    @InternalApi
+    protected boolean isInsideAnyReplica() {
+        return UPDATING.get() != null;
+    }
 
     /** Returns whether the calling thread is inside an update or a query of a replica, and so holds its lock. */
     protected static boolean isInside(Replica replica) {
@@ -164,9 +171,9 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
     private Subscription listen(
             Listeners.Interest interest, @Nullable Consumer<Object> first, Consumer<ObjectChange<Object>> listener) {
         Subscription open = keepOpen(interest.name());
-        Kept kept;
+        MovingListener kept;
         try {
-            kept = use(interest.name(), replica -> new Kept(interest, first, listener, open, replica));
+            kept = use(interest.name(), replica -> new MovingListener(interest, first, listener, open, replica));
         } catch (RuntimeException | Error failure) {
             open.close();
             throw failure;
@@ -215,10 +222,12 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         return replica.objects;
     }
 
-    /** A listener that follows its object from replica to replica. */
-    private final class Kept implements Subscription {
+    /**
+     * A listener that follows its object from replica to replica. Its monitor only guards the fields: a thread inside an update may close the
+     * subscription, so no replica is called under the monitor.
+     */
+    private final class MovingListener implements Subscription {
         private final Listeners.Interest interest;
-        private final @Nullable Consumer<Object> first;
         private final Consumer<ObjectChange<Object>> listener;
         private final Subscription open;
 
@@ -227,49 +236,69 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
         private Replica latest;
 
         private Subscription present;
-        private boolean over;
+        private volatile boolean isClosed;
 
-        Kept(
+        MovingListener(
                 Listeners.Interest interest,
                 @Nullable Consumer<Object> first,
                 Consumer<ObjectChange<Object>> listener,
                 Subscription open,
                 Replica replica) {
             this.interest = interest;
-            this.first = first;
-            this.listener = listener;
+            this.listener = untilClosed(listener);
             this.open = open;
             this.replica = replica;
             this.latest = replica;
-            this.present = of(replica, interest.type()).subscribe(interest, first, listener);
+            this.present = of(replica, interest.type())
+                    .subscribe(interest, first == null ? null : untilClosed(first), this.listener);
+        }
+
+        private <T> Consumer<T> untilClosed(Consumer<T> code) {
+            return item -> {
+                if (!isClosed) {
+                    code.accept(item);
+                }
+            };
         }
 
         void move(Replica before, Replica after) {
             Replica previous;
             synchronized (this) {
-                if (over || !latest.equals(before) || before.equals(after)) {
+                if (isClosed || !latest.equals(before) || before.equals(after)) {
                     return;
                 }
                 latest = after;
                 previous = replica;
             }
-            previous.objects.afterListeners(interest, () -> leave(previous));
+            leaveAfterItsCalls(previous);
         }
 
-        /* If the latest replica is closed already, this fails and changes nothing; its own replacement then follows. */
-        private synchronized void leave(Replica previous) {
-            if (over || !replica.equals(previous) || latest.equals(previous)) {
-                return;
+        private void leaveAfterItsCalls(Replica previous) {
+            previous.objects.afterListeners(interest, known -> leave(previous, known));
+        }
+
+        /* Runs in the queue of the previous replica's listeners, so never twice at once. If the latest replica is closed already, this fails
+         * and changes nothing; its own replacement then follows. */
+        private void leave(Replica previous, List<ObjectImage<?, ?, ?>> known) {
+            Replica next;
+            synchronized (this) {
+                if (isClosed || !replica.equals(previous) || latest.equals(previous)) {
+                    return;
+                }
+                next = latest;
             }
-            Replica next = latest;
-            Subscription earlier = present;
-            present = of(next, interest.type()).takeOver(previous.objects, interest, first, listener);
-            replica = next;
+            Subscription moved = of(next, interest.type()).takeOver(interest, known, listener);
+            Subscription earlier;
+            synchronized (this) {
+                earlier = present;
+                present = moved;
+                replica = next;
+            }
             earlier.close();
-            if (over) { // by the listener itself
-                present.close();
-            } else if (!latest.equals(next)) {
-                next.objects.afterListeners(interest, () -> leave(next));
+            if (isClosed) {
+                moved.close();
+            } else if (!latest().equals(next)) {
+                leaveAfterItsCalls(next);
             }
         }
 
@@ -285,14 +314,23 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             });
         }
 
+        /* A thread that holds the lock of one replica must not wait for that of another. The calls end at once all the same. */
         @Override
         public void close() {
+            Subscription last;
+            LiveObjects objects;
             synchronized (this) {
-                if (over) {
+                if (isClosed) {
                     return;
                 }
-                over = true;
-                present.close();
+                isClosed = true;
+                last = present;
+                objects = replica.objects;
+            }
+            if (objects.isInside() || !isInsideAnyReplica()) {
+                last.close();
+            } else {
+                objects.closeLater(last);
             }
             listening.remove(this);
             open.close();

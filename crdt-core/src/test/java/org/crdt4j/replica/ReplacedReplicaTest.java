@@ -2,8 +2,11 @@
 package org.crdt4j.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -310,8 +316,12 @@ final class ReplacedReplicaTest {
         List<Object> heard = new ArrayList<>();
         List<Object> ofSet = new ArrayList<>();
         List<Object> values = new ArrayList<>();
+        List<Object> afterValues = new ArrayList<>();
         objects.listenToPrefix("p/", null, change -> heard.add(Map.entry(change.name(), change.change())));
-        objects.listenToPrefix("p/", first -> values.add(first.keySet()), change -> {});
+        objects.listenToPrefix(
+                "p/",
+                first -> values.add(first.keySet()),
+                change -> afterValues.add(Map.entry(change.name(), change.change())));
         objects.set("p/other").onChange(change -> ofSet.add(change.change()));
 
         objects.replaceBy(successor);
@@ -327,7 +337,8 @@ final class ReplacedReplicaTest {
                         Map.entry("p/same", count(1, 2))),
                 heard);
         assertEquals(List.of(emptied), ofSet);
-        assertEquals(List.of(Set.of("p/gone", "p/other", "p/same"), Set.of("p/new", "p/other", "p/same")), values);
+        assertEquals(List.of(Set.of("p/gone", "p/other", "p/same")), values);
+        assertEquals(heard, afterValues);
     }
 
     @Test
@@ -352,6 +363,104 @@ final class ReplacedReplicaTest {
         assertEquals(
                 List.of(new SetChange<>(Set.of("lost"), Set.of()), SWAPPED, new SetChange<>(Set.of(), Set.of("next"))),
                 heard);
+    }
+
+    @Test
+    void changeThatEndsAfterTheReplacement_isNeitherHeardNorTakenBack() {
+        Fenced objects = new Fenced();
+        List<Runnable> tasks = new ArrayList<>();
+        Replica before = Replica.builder("slow").listenerExecutor(tasks::add).open();
+        objects.replica = before;
+        StringBuilder shown = new StringBuilder();
+        objects.text("o")
+                .onChange(
+                        shown::append,
+                        change -> change.change()
+                                .splices()
+                                .forEach(splice -> shown.replace(
+                                        splice.index(), splice.index() + splice.removed(), splice.inserted())));
+        objects.text("o").append("lost");
+        Replica next = Replica.builder("next").open();
+        next.text("o").append("new");
+
+        objects.replica = next;
+        objects.replaced(before, next);
+        before.text("o").insert(0, "n");
+        while (!tasks.isEmpty()) {
+            tasks.remove(0).run();
+        }
+
+        assertEquals("new", shown.toString());
+    }
+
+    @Test
+    void subscriptionIsClosedInsideAnUpdate_whileAnotherThreadMovesItsListener() throws Exception {
+        Fenced objects = new Fenced();
+        Replica before = objects.replica;
+        Replica next = Replica.builder("next").open();
+        Subscription listening = objects.counter("o").onChange(change -> {});
+        objects.replica = next;
+        Thread mover = daemon(() -> objects.replaced(before, next));
+        Thread player = daemon(() -> objects.update("o", tx -> {
+            mover.start();
+            awaitBlocked(mover);
+            listening.close();
+        }));
+
+        player.start();
+
+        assertAllEnd(player, mover);
+        objects.counter("o").increment();
+        assertEquals(0, next.listenerCalls().waiting());
+    }
+
+    @Test
+    void subscriptionsAreClosedInsideUpdatesOfEachOthersReplicas() throws Exception {
+        List<Fenced> both = List.of(new Fenced(), new Fenced());
+        AtomicInteger calls = new AtomicInteger();
+        List<Subscription> listening = both.stream()
+                .map(objects -> objects.counter("o").onChange(change -> calls.incrementAndGet()))
+                .toList();
+        Phaser inside = new Phaser(2);
+        Thread[] threads = new Thread[2];
+        for (int index = 0; index < 2; index++) {
+            Fenced own = both.get(index);
+            Subscription other = listening.get(1 - index);
+            threads[index] = daemon(() -> own.update("o", tx -> {
+                tx.counter("o").increment();
+                inside.arriveAndAwaitAdvance();
+                other.close();
+                inside.arriveAndAwaitAdvance();
+            }));
+            threads[index].start();
+        }
+
+        assertAllEnd(threads);
+        assertEquals(0, calls.get());
+    }
+
+    private static Thread daemon(Runnable code) {
+        Thread thread = new Thread(code);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private static void awaitBlocked(Thread waiting) {
+        while (waiting.getState() != Thread.State.BLOCKED) {
+            LockSupport.parkNanos(100_000);
+        }
+    }
+
+    private static void assertAllEnd(Thread... threads) throws InterruptedException {
+        for (Thread thread : threads) {
+            for (int round = 0; round < 12_000 && thread.isAlive(); round++) {
+                assertNull(
+                        ManagementFactory.getThreadMXBean().findMonitorDeadlockedThreads(),
+                        "threads wait for each other");
+                thread.join(10);
+            }
+            assertFalse(thread.isAlive());
+        }
     }
 
     @Test

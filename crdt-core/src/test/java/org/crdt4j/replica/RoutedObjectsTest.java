@@ -86,13 +86,14 @@ final class RoutedObjectsTest {
     }
 
     @Test
-    void listenerWithFirstValue_getsTheValueAtTheNextReplica() {
-        List<Object> values = new ArrayList<>();
-        objects.<String>set("a1").onChange(value -> values.add(Set.copyOf(value)), change -> {});
+    void listenerWithFirstValue_getsThatOnce_andThenTheDifference() {
+        List<Object> heard = new ArrayList<>();
+        objects.<String>set("a1").add("x");
+        objects.<String>set("a1").onChange(value -> heard.add(Set.copyOf(value)), change -> heard.add(change.change()));
         Replica next = Replica.builder("next").open();
         next.<String>set("a1").add("y");
         objects.replace('a', next);
-        assertEquals(List.of(Set.of(), Set.of("y")), values);
+        assertEquals(List.of(Set.of("x"), new SetChange<>(Set.of("y"), Set.of())), heard);
     }
 
     @Test

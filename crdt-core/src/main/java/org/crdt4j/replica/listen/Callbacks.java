@@ -51,6 +51,11 @@ public final class Callbacks {
         return () -> network.compareAndSet(added, null);
     }
 
+    /** Runs a short task of this library on the spare executor. */
+    public void runLater(Runnable task) {
+        spare.execute(task);
+    }
+
     /** Returns the number of queued calls. */
     public int waiting() {
         return queues.stream().mapToInt(CallbackQueue::size).sum();

@@ -176,12 +176,13 @@ public final class Listeners {
                 : objects.find(interest.name(), type.name()).stream();
     }
 
-    /** Queues an action behind the calls for all changes so far of the objects of an interest. */
-    public void afterCalls(Interest interest, Runnable action) {
+    /** Queues an action behind the calls for all changes so far of the objects of an interest. It gets the states to which these calls lead. */
+    public void afterCalls(Interest interest, Consumer<List<ObjectImage<?, ?, ?>>> action) {
         if (!backlog.isEmpty()) {
             entriesOf(interest).forEach(this::settle);
         }
-        callbacks().add(action);
+        List<ObjectImage<?, ?, ?>> known = images(interest);
+        callbacks().add(() -> action.accept(known));
     }
 
     /** Returns the states of the readable objects of an interest, for a listener that {@linkplain #goOn continues} at another replica. */
@@ -229,27 +230,20 @@ public final class Listeners {
     }
 
     /**
-     * Takes over a listener from another replica.
+     * Takes over a listener from another replica. It first receives the differences between the two.
      *
      * @param known the objects as the listener knows them
-     * @param first receives the current value; if it is null, the listener receives the differences instead
      */
     public Subscription goOn(
-            Interest interest,
-            List<ObjectImage<?, ?, ?>> known,
-            @Nullable Consumer<Object> first,
-            Consumer<ObjectChange<Object>> listener) {
-        Consumer<Object> start = first;
-        if (start == null) {
-            List<ObjectImage<?, ?, ?>> present = images(interest);
-            VersionVector version = neverFalling(beyond.token().upTo());
-            start = value -> ObjectImage.forEachChange(
-                    known,
-                    present,
-                    (name, change) -> new Recipient<>(listener, calls.failures)
-                            .call(new ObjectChange<>(name, change, false, version))
-                            .run());
-        }
+            Interest interest, List<ObjectImage<?, ?, ?>> known, Consumer<ObjectChange<Object>> listener) {
+        List<ObjectImage<?, ?, ?>> present = images(interest);
+        VersionVector version = neverFalling(beyond.token().upTo());
+        Consumer<Object> start = value -> ObjectImage.forEachChange(
+                known,
+                present,
+                (name, change) -> new Recipient<>(listener, calls.failures)
+                        .call(new ObjectChange<>(name, change, false, version))
+                        .run());
         CrdtType<?, ?, ?> type = interest.type();
         if (type == null) {
             return add(interest.name(), start, untyped(listener));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.crdt.PrintableText;
@@ -54,10 +55,7 @@ public final class Reclaiming implements Upkeep {
                     "a replica cannot reclaim its own rights: name one that is gone, not " + gone);
         }
         Map<String, BigInteger> taken = new TreeMap<>();
-        List<ObjectEntry<?, ?, ?>> counters = objects.startingWith("")
-                .filter(entry -> entry.crdt() instanceof BoundedCounter)
-                .toList();
-        for (ObjectEntry<?, ?, ?> entry : counters) {
+        for (ObjectEntry<?, ?, ?> entry : countersIn(objects)) {
             updates.update(
                     entry.as(BoundedCounter.type()),
                     counter -> counter.rights().forEach((owner, rights) -> {
@@ -68,6 +66,25 @@ public final class Reclaiming implements Upkeep {
                     }));
         }
         return Collections.unmodifiableMap(taken);
+    }
+
+    /** Returns the replicas that have rights in any bounded counter. Visits all objects. */
+    public static Set<ReplicaId> owners(ObjectStore objects) {
+        Set<ReplicaId> owners = new TreeSet<>();
+        for (ObjectEntry<?, ?, ?> entry : countersIn(objects)) {
+            entry.as(BoundedCounter.type()).hold(BoundedCounter::rights).forEach((owner, rights) -> {
+                if (rights.signum() > 0) {
+                    owners.add(owner);
+                }
+            });
+        }
+        return owners;
+    }
+
+    private static List<ObjectEntry<?, ?, ?>> countersIn(ObjectStore objects) {
+        return objects.startingWith("")
+                .filter(entry -> entry.crdt() instanceof BoundedCounter)
+                .toList();
     }
 
     private static boolean isUpTo(ReplicaId replica, ReplicaId last) {

@@ -29,6 +29,9 @@ public final class ReplicaLock {
     private boolean busy;
     private boolean closed;
 
+    /* Runs at the end of each change, still under the lock; null unless the replica has a log. */
+    private @Nullable Runnable afterChange;
+
     public ReplicaLock(String name, Journal journal, Callbacks calls) {
         this.name = name;
         this.journal = journal;
@@ -57,8 +60,17 @@ public final class ReplicaLock {
         return changing(action, false);
     }
 
-    /* Inside an update or a query, the action is refused and nothing is called, since the lock is still held. */
+    /** Sets what runs at the end of each change, before the lock is released. Callers hold the lock. */
+    void afterEachChange(Runnable action) {
+        afterChange = action;
+    }
+
+    /* Inside an update or a query, the action is refused. Inside another change it is a part of that one, which makes the calls. */
     public <R> R changing(Supplier<R> action, boolean fromPeer) {
+        if (isInside()) {
+            checkReady();
+            return action.get();
+        }
         List<CallbackQueue> due = List.of();
         R result;
         try {
@@ -67,7 +79,11 @@ public final class ReplicaLock {
                 try {
                     result = inside(action);
                 } finally {
-                    due = calls.withNewCalls();
+                    try {
+                        endChange();
+                    } finally {
+                        due = calls.withNewCalls();
+                    }
                 }
             }
         } finally {
@@ -78,6 +94,17 @@ public final class ReplicaLock {
         journal.force();
         journal.work(!fromPeer);
         return result;
+    }
+
+    private void endChange() {
+        if (afterChange != null) {
+            inside = Thread.currentThread();
+            try {
+                afterChange.run();
+            } finally {
+                inside = null;
+            }
+        }
     }
 
     /** Pauses between two portions of long work. A monitor is not fair, so a waiting update would otherwise not get the lock. */

@@ -50,6 +50,9 @@ public final class Updates {
     private final LargeUpdates large;
     private final Supplier<byte[]> digest;
 
+    /* Gets each event under the lock, so unlike a sink it misses none; null unless the replica has a log. */
+    private @Nullable Consumer<LocalEvent> log;
+
     /** Creates an instance; the supplier makes the digest that sinks get for an event that is not pushed. */
     public Updates(
             ReplicaState state,
@@ -105,8 +108,16 @@ public final class Updates {
         }
     }
 
+    /** Sets the log. It gets each event, and is told of the end of each change, both under the lock. */
+    public void setLog(Consumer<LocalEvent> events, Runnable changeEnded) {
+        synchronized (replicaLock.lock) {
+            log = events;
+            replicaLock.afterEachChange(changeEnded);
+        }
+    }
+
     public boolean hasSinks() {
-        return !sinks.isEmpty();
+        return log != null || !sinks.isEmpty();
     }
 
     /** Runs mutators and makes their changes one event. */
@@ -368,7 +379,11 @@ public final class Updates {
             state.history().recent().add(push);
         }
         if (hasSinks()) {
-            sinks.tell(new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), push != null));
+            var event = new LocalEvent(state.id(), first, state.identity().lastEvent(), message.get(), push != null);
+            if (log != null) {
+                log.accept(event);
+            }
+            sinks.tell(event);
         }
         listeners.flush();
     }
