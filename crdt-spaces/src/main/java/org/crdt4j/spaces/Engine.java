@@ -21,11 +21,13 @@ import org.crdt4j.spaces.host.Signals;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.loaded.Upkeep;
 import org.crdt4j.spaces.loaded.Wiring;
 import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.rights.RightsFetcher;
+import org.crdt4j.spaces.rights.StrandedRights;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.Snapshots;
@@ -49,6 +51,7 @@ final class Engine {
     final Snapshots snapshots;
     final Archive archive;
     final RightsFetcher rights;
+    final StrandedRights strandedRights;
 
     /** Null unless these spaces are a client. */
     final @Nullable Client client;
@@ -71,14 +74,15 @@ final class Engine {
         this.store = store;
         this.threads = threads;
         leases = new Leases(store, settings.lease());
-        diagnostics = new Diagnostics(settings.onLost(), threads.callbacks);
+        diagnostics = new Diagnostics();
         spaces = new LoadedSpaces(settings, store, leases, threads, diagnostics, new Wires());
         host = new SpaceHost(
                 settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
         snapshots = new Snapshots(settings, store, spaces, archive, threads.snapshots, diagnostics);
         upkeep = new Upkeep(settings, spaces, threads.timer, diagnostics);
-        rights = new RightsFetcher(settings, store, leases, spaces, threads.readers, diagnostics);
+        strandedRights = new StrandedRights(settings, store, diagnostics);
+        rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
         if (server == null) {
             device = null;
             client = null;
@@ -90,7 +94,8 @@ final class Engine {
 
     void start() {
         if (client == null) { // now, so that every backup has it, also one from before the first endpoint
-            byte[] unused = Secrets.receiptKey(store);
+            byte[] unused = Secrets.signingKey(store);
+            strandedRights.recordIdentities(leases.current());
         }
         threads.start("writer", spaces.writer);
         upkeep.start();
@@ -127,6 +132,11 @@ final class Engine {
         @Override
         public Map<String, byte[]> marks(String space, int generation) {
             return client == null ? Map.of() : client.marks(space, generation);
+        }
+
+        @Override
+        public void loaded(LoadedSpace space) {
+            strandedRights.check(space);
         }
 
         @Override
@@ -203,17 +213,23 @@ final class Engine {
         CompletableFuture<Void> disconnected = disconnect();
         boolean wasInterrupted =
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
-        boolean isStored = false;
+        boolean isSettled = false;
         try {
             spaces.await(disconnected);
-            spaces.storeAll();
-            isStored = true;
-            host.signals().flush();
+            LostChangesException loss = spaces.storeAll();
+            isSettled = true;
             threads.finishSnapshots(settings.patience());
+            if (loss != null) {
+                throw loss;
+            }
         } finally {
-            stop(isStored);
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+            try {
+                stop(isSettled);
+            } finally {
+                spaces.awaitReports();
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }
@@ -235,7 +251,7 @@ final class Engine {
         spaces.stop();
         Store.Lease last = leases.close();
         try (store) {
-            spaces.cache.close();
+            spaces.close();
             hints.close();
             threads.close();
             if (releases) {

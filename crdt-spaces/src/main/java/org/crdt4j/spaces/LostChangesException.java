@@ -13,7 +13,10 @@ public final class LostChangesException extends RuntimeException {
 
     /** Why changes were dropped. */
     public enum Reason {
-        /** The process lost its identity: it did not reach the store for longer than its {@linkplain SpacesBuilder#lease lease}. */
+        /**
+         * The process could not go on under its identity: it did not reach the store for longer than its {@linkplain SpacesBuilder#lease
+         * lease}, or it read the space from a standby that lagged. A restore that has lost a deletion of the space is reported in this way too.
+         */
         FENCED,
 
         /** The space was deleted. */

@@ -79,7 +79,7 @@ public final class Seats {
 
         /** {@return how often the space was deleted} */
         public int generation() {
-            return loaded.generation();
+            return loaded.generation().number();
         }
 
         /** {@return whether the replica has accepted all of the log that it has read} */
@@ -104,20 +104,17 @@ public final class Seats {
          * @param change returns whether it has made the event. It runs its argument within the update, under the lock of the replica
          */
         public boolean change(String author, Predicate<Runnable> change) {
-            long[] event = {0};
-            boolean isMade = false;
             try {
-                isMade = change.test(() -> {
-                    event[0] = loaded.replica().version().get(loaded.replica().id()) + 1;
-                    loaded.unconfirmed.sign(event[0], author);
-                });
-                return isMade;
+                return change.test(() -> loaded.setAuthor(author));
             } finally {
-                if (!isMade) {
-                    loaded.unconfirmed.unsign(event[0], author);
-                }
-                loaded.settle();
+                loaded.measureIfDue();
             }
+        }
+
+        /** {@return whether the memory allows the space to grow} If not, the spaces that are in use are well above their budget. */
+        @InternalApi
+        public boolean hasRoom() {
+            return host.hasRoomFor(loaded);
         }
 
         /** {@return a future that completes when the store has all changes so far, and fails if it never will} */

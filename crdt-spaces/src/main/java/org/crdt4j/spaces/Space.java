@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.InsufficientRightsException;
 import org.crdt4j.replica.Explanation;
 import org.crdt4j.replica.ObjectChange;
 import org.crdt4j.replica.ReadToken;
@@ -27,6 +28,7 @@ import org.crdt4j.replica.Transaction;
 import org.crdt4j.replica.TypeConflict;
 import org.crdt4j.spaces.history.SpaceHistory;
 import org.crdt4j.spaces.loaded.Caller;
+import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.snapshot.Transfer;
 import org.crdt4j.spaces.sync.SpaceSync;
 
@@ -108,7 +110,10 @@ public final class Space extends RoutedObjects {
         return with(ANY_OBJECT, replica -> namesAt(replica, prefix, after, limit));
     }
 
-    /** Reads the store now, so that later reads see all that any process has confirmed. Otherwise changes arrive a moment later. */
+    /**
+     * Reads the store now, so that later reads see all that any process has confirmed. Otherwise changes arrive a moment later. If this process
+     * has been unable to commit for longer than its lease, a space with unconfirmed changes may stay as it is until a commit succeeds.
+     */
     public void refresh() {
         Caller.checkOutside("refresh");
         engine.spaces.reader.refresh(name);
@@ -116,7 +121,7 @@ public final class Space extends RoutedObjects {
 
     /** {@return a token of everything that has been read or written here in this space} Another process can {@link #await} it. */
     public ReadToken readToken() {
-        return with(ANY_OBJECT, Replica::readToken);
+        return use(LoadedSpace::readToken);
     }
 
     /**
@@ -244,10 +249,26 @@ public final class Space extends RoutedObjects {
 
     @Override
     protected <R> R with(String object, Function<? super Replica, ? extends R> use) {
+        return use(loaded -> {
+            try {
+                return use.apply(loaded.replica());
+            } catch (InsufficientRightsException refusal) {
+                throw engine.strandedRights.explain(loaded, refusal);
+            }
+        });
+    }
+
+    private <R> R use(Function<LoadedSpace, R> code) {
         if (engine.client != null) {
             engine.client.use(name);
         }
-        return engine.spaces.use(name, loaded -> use.apply(loaded.replica()));
+        return engine.spaces.use(name, code);
+    }
+
+    @InternalApi
+    @Override
+    protected boolean isInsideAnyReplica() {
+        return Caller.isInsideASpace() || super.isInsideAnyReplica();
     }
 
     @Override

@@ -98,11 +98,12 @@ public final class Spaces implements AutoCloseable {
     }
 
     /**
-     * Waits until all changes are stored, gives the identity back and closes the store. Handles throw from then on. Further calls do nothing.
+     * Waits until all changes are stored, gives the identity back and closes the store. It also waits for the calls of {@link
+     * SpacesBuilder#onLost}. Handles throw from then on. Further calls do nothing.
      *
      * @throws org.crdt4j.spaces.store.StoreException if the store does not confirm the changes within the {@linkplain SpacesBuilder#patience
      *     patience}; {@link SpacesBuilder#onLost} has then got them
-     * @throws LostChangesException if the last changes were dropped for another reason
+     * @throws LostChangesException if the last changes of a space were dropped for another reason; those of the others are stored
      */
     @Override
     public void close() {

@@ -39,6 +39,7 @@ public final class SpacesBuilder {
     private Duration lease = Duration.ofSeconds(30);
     private Duration poll = Duration.ofSeconds(1);
     private Duration patience = Duration.ofSeconds(30);
+    private boolean reclaimsRights;
     private @Nullable Duration history;
     private Consumer<? super LostChangesException> onLost =
             lost -> Diagnostics.LOGGER.log(Level.ERROR, lost.getMessage());
@@ -153,12 +154,25 @@ public final class SpacesBuilder {
     }
 
     /**
-     * Sets what happens when unconfirmed changes of a space are dropped. By default an error is logged.
+     * Sets what happens when changes of a space are dropped. By default an error is logged. {@link Spaces#close} waits for these calls, for
+     * the {@linkplain #patience patience} or ten seconds, whichever is longer.
      *
      * @param listener gets the reason, and a copy of the space with these changes
      */
     public SpacesBuilder onLost(Consumer<? super LostChangesException> listener) {
         onLost = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
+    /**
+     * Lets sales go on after a failover, a restore or {@code pg_upgrade}. Processes then take new identities, and by default the rights of
+     * bounded counters stay with the old ones. With this setting, a process takes such rights over when it loads their space.
+     *
+     * <p>If the database has lost commits, the rights that they had used are used again. The counter shows that as an {@linkplain
+     * org.crdt4j.replica.ReplicatedBoundedCounter#overdrafts overdraft} once a process or a client has stored the lost changes again.
+     */
+    public SpacesBuilder reclaimRightsAfterRestore() {
+        reclaimsRights = true;
         return this;
     }
 
@@ -210,6 +224,7 @@ public final class SpacesBuilder {
                 poll,
                 patience,
                 onLost,
+                reclaimsRights,
                 history,
                 codec,
                 new CopyOnWriteArrayList<>(configurations));

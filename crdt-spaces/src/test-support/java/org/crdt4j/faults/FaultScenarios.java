@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.codec.Limits;
@@ -28,10 +29,13 @@ import org.crdt4j.faults.Processes.Running;
 import org.crdt4j.house.Scale;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.set.AddWinsSet;
 import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
+import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.store.FencedException;
+import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class FaultScenarios {
 
     private static final String FILLER = "x".repeat(20_000); // makes a snapshot due
+
+    private static final Duration BRIEF = Duration.ofMillis(100);
 
     protected Processes processes;
     protected Path directory;
@@ -330,6 +336,240 @@ public abstract class FaultScenarios {
         assertEquals(Reason.CLOSED, reasonOf(milk));
         until(() -> one.losses().size() == 1);
         assertEquals(Set.of("milk"), one.losses().get(0).copy().set("cart").snapshot());
+    }
+
+    @Test
+    public void close_afterOneSpaceWasDeleted_storesTheLateChangesOfTheOthers() {
+        Running one = deaf();
+        Space ann = one.space("ann");
+        Space bob = one.space("bob");
+        addStored(ann, "milk");
+        addStored(bob, "milk");
+        deaf().space("ann").delete();
+        Line.Held first = one.line().holdBefore("append");
+        add(ann, "tea");
+        first.awaitArrival();
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        Thread closing = inThread(one.spaces()::close, closed);
+        until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        add(bob, "rice");
+        Line.Held second = one.line().holdBefore("append");
+
+        first.resume();
+        second.awaitArrival();
+        until(() -> isRefused(bob));
+        until(() -> closing.getState() == Thread.State.TIMED_WAITING || closed.isDone());
+        second.resume();
+
+        assertEquals(Reason.DELETED, reasonOf(closed));
+        assertEquals(
+                List.of("ann"),
+                one.losses().stream().map(LostChangesException::space).toList());
+        assertEquals(Set.of("milk", "rice"), cart(deaf().space("bob")));
+    }
+
+    private static boolean isRefused(Space space) {
+        try {
+            cart(space);
+            return false;
+        } catch (IllegalStateException closed) {
+            return true;
+        }
+    }
+
+    private static Thread inThread(Runnable code, CompletableFuture<Void> outcome) {
+        Thread thread = new Thread(() -> outcome.completeAsync(
+                () -> {
+                    code.run();
+                    return null;
+                },
+                Runnable::run));
+        thread.start();
+        return thread;
+    }
+
+    @Test
+    public void close_waitsForOnLost() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        List<Object> rescued = new CopyOnWriteArrayList<>();
+        Running one = processes.start(
+                new Line(processes.store).deaf(),
+                builder -> builder.onLost(loss -> {
+                    begun.complete(null);
+                    done(mayEnd);
+                    rescued.addAll(loss.copy().set("cart").snapshot());
+                }));
+        addStored(one.space("ann"), "milk");
+        deaf().space("ann").delete();
+        add(one.space("ann"), "tea");
+        done(begun);
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        CompletableFuture<Set<Object>> atTheEnd = closed.thenApply(none -> Set.copyOf(rescued));
+
+        Thread closing = inThread(one.spaces()::close, closed);
+        until(() -> closed.isDone() || (one.line().isClosed() && closing.getState() == Thread.State.TIMED_WAITING));
+        mayEnd.complete(null);
+
+        assertEquals(Set.of("milk", "tea"), done(atTheEnd));
+    }
+
+    @Test
+    public void close_reportsTheLossOfASpaceThatIsStillInUse() {
+        Running one = processes.start(builder -> builder.patience(Duration.ofMillis(1)));
+        try (Seats.Seat seat = new Seats(one.spaces(), AddWinsSet.type()).take("ann")) {
+            one.line().cut();
+            seat.replica().set("cart").add("milk");
+
+            assertThrows(StoreException.class, one.spaces()::close);
+
+            assertEquals(Set.of("milk"), one.losses().get(0).copy().set("cart").snapshot());
+        }
+        assertEquals(1, one.spaces().stats().losses());
+    }
+
+    @Test
+    public void fencedProcess_thatReadsTheEventsOfItsHeir_stillHandsItsChangesBack() {
+        Running paused = processes.start(new Line(processes.store).deaf(), builder -> builder.lease(BRIEF));
+        Space ann = paused.space("ann");
+        addStored(ann, "milk");
+        Line.Held commit = paused.line().holdCommitOfChanges();
+        add(ann, "tea");
+        commit.awaitArrival();
+        ann.counter("n").increment();
+        awaitExpiry();
+        Running heir = deaf();
+        addStored(heir.space("ann"), "rice");
+        stored(heir.space("ann"), () -> heir.space("ann").register("filler").assign(FILLER));
+        until(() -> heir.spaces().stats().snapshots() == 1);
+
+        ann.refresh();
+        commit.resume();
+
+        until(() -> !paused.losses().isEmpty());
+        assertEquals(
+                Set.of("milk", "tea"), paused.losses().get(0).copy().set("cart").snapshot());
+        assertEquals(1, paused.losses().get(0).copy().counter("n").value());
+        assertEquals(Set.of("milk", "rice"), cart(ann));
+    }
+
+    private static void awaitExpiry() {
+        long since = System.nanoTime();
+        until(() -> System.nanoTime() - since > 2 * BRIEF.toNanos());
+    }
+
+    @Test
+    public void token_ofALostChange_isNeverSatisfied_andOneOfAStoredChangeIs() throws InterruptedException {
+        Running victim = deaf();
+        Space ann = victim.space("ann");
+        Line.Held first = victim.line().holdBefore("append");
+        CompletableFuture<Void> milk = ann.confirm(() -> add(ann, "milk"));
+        ReadToken ofStored = ReadToken.parse(ann.readToken().toText());
+        first.resume();
+        done(milk);
+        Line.Held second = victim.line().holdBefore("append");
+        add(ann, "tea");
+        second.awaitArrival();
+        ReadToken ofLost = ReadToken.parse(ann.readToken().toText());
+        victim.line().loseLease();
+
+        for (String item : List.of("rice", "salt", "jam")) {
+            Running heir = deaf();
+            Space again = heir.space("ann");
+            addStored(again, item);
+            assertEquals(1, writers(again));
+            assertTrue(again.await(ofStored, Duration.ZERO));
+            assertFalse(again.await(ofLost, LONG));
+            heir.spaces().close();
+        }
+        second.resume();
+        until(() -> !victim.losses().isEmpty());
+        assertFalse(ann.await(ofLost, LONG));
+    }
+
+    @Test
+    public void requestForRights_leavesAnExpiredLeaseWithItsHolder() throws InterruptedException {
+        Running asking = deaf();
+        Running cutOff = processes.start(builder -> builder.lease(BRIEF));
+        Space shop = cutOff.space("shop");
+        stored(shop, () -> shop.boundedCounter("stock").increment(10));
+        Line.Held commit = cutOff.line().holdCommitOfChanges();
+        CompletableFuture<Void> sale =
+                shop.confirm(() -> shop.boundedCounter("stock").decrement(10));
+        commit.awaitArrival();
+        awaitExpiry();
+
+        assertFalse(asking.space("shop").boundedCounter("stock").requestRights(1, Duration.ofMillis(50)));
+        commit.resume();
+
+        done(sale);
+        assertEquals(0, cutOff.spaces().stats().fences());
+    }
+
+    @Test
+    public void inheritedIdentity_storesNothingOnTopOfAReadThatLagged() {
+        Running first = deaf();
+        addStored(first.space("ann"), "milk");
+        first.spaces().close();
+        Running heir = deaf();
+        Space ann = heir.space("ann");
+        addStored(heir.space("bob"), "salt");
+        heir.line().readFrom(new MemoryStore(), 1);
+        assertEquals(Set.of(), cart(ann));
+
+        assertEquals(Reason.FENCED, reasonOf(ann.confirm(() -> add(ann, "tea"))));
+
+        addStored(ann, "rice");
+        until(() -> !heir.losses().isEmpty());
+        assertEquals(Set.of("tea"), heir.losses().get(0).copy().set("cart").snapshot());
+        assertEquals(Set.of("milk", "rice"), cart(deaf().space("ann")));
+        assertEquals(0, heir.spaces().stats().fences(), "the other spaces are not touched");
+    }
+
+    @Test
+    public void readThatLacksOnlyChangesOfOthers_delaysTheCommitAndLosesNothing() {
+        addStored(deaf().space("ann"), "milk");
+        Running one = deaf();
+        one.line().readFrom(new MemoryStore(), 1);
+
+        addStored(one.space("ann"), "tea");
+
+        assertEquals(Set.of("milk", "tea"), cart(one.space("ann")));
+        assertEquals(List.of(), one.losses());
+    }
+
+    @Test
+    public void spaceThatThisLeaseHasWritten_isNotLoadedFromAReadThatLags() {
+        Running one =
+                processes.start(new Line(processes.store).deaf(), builder -> builder.unloadAfter(Duration.ofMillis(1)));
+        Space ann = one.space("ann");
+        addStored(ann, "milk");
+        until(() -> one.spaces().stats().loaded() == 0);
+
+        one.line().readFrom(new MemoryStore(), Integer.MAX_VALUE);
+        assertThrows(StoreException.class, () -> cart(ann));
+        one.line().readFrom(new MemoryStore(), 2);
+        addStored(ann, "tea");
+
+        assertEquals(Set.of("milk", "tea"), cart(deaf().space("ann")));
+        assertEquals(0, one.spaces().stats().fences());
+    }
+
+    @Test
+    public void refreshFromAStandby_fencesNothing() {
+        Running one = deaf();
+        Space ann = one.space("ann");
+        addStored(ann, "milk");
+        Line.Held question = one.line().holdAfter("head");
+        one.line().readFrom(new MemoryStore(), 1);
+
+        ann.refresh();
+        question.awaitArrival();
+        CompletableFuture<Void> tea = ann.confirm(() -> add(ann, "tea"));
+        question.resume();
+
+        done(tea);
+        assertEquals(0, one.spaces().stats().fences());
     }
 
     @Test

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.faults;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
 
@@ -28,7 +32,7 @@ public final class Line {
         private volatile Exception failure = new StoreException("the connection broke", null);
 
         public void awaitArrival() {
-            arrived.orTimeout(2, TimeUnit.MINUTES).join();
+            Processes.done(arrived);
         }
 
         public void resume() {
@@ -52,12 +56,17 @@ public final class Line {
         }
     }
 
+    private static final String CHANGES = "append of changes";
+
     private final Map<String, Held> before = new ConcurrentHashMap<>();
     private final Map<String, Held> after = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
     private final Set<Held> all = ConcurrentHashMap.newKeySet();
-    private final Store real;
+    private volatile Store real;
+    private volatile Store lagging;
+    private final AtomicInteger laggingReads = new AtomicInteger();
     private volatile Store.Lease lease;
+    private volatile boolean isClosed;
     private volatile boolean isCut;
     private volatile boolean isDeaf;
     private volatile Store.Subscription hints = () -> {};
@@ -71,22 +80,40 @@ public final class Line {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("the condition did not become true");
+                throw gaveUp("the condition did not become true");
             }
             LockSupport.parkNanos(500_000);
         }
+    }
+
+    /** Returns the failure of a wait that has taken too long. It shows what all threads are doing, and which locks they hold. */
+    public static AssertionError gaveUp(String problem) {
+        StringBuilder text = new StringBuilder(problem);
+        for (ThreadInfo thread : ManagementFactory.getThreadMXBean().dumpAllThreads(true, true)) {
+            text.append("\n\n").append(thread.getThreadName()).append(' ').append(thread.getThreadState());
+            if (thread.getLockOwnerName() != null) {
+                text.append(" for a lock of ").append(thread.getLockOwnerName());
+            }
+            for (StackTraceElement frame : thread.getStackTrace()) {
+                text.append("\n    ").append(frame);
+            }
+        }
+        return new AssertionError(text);
     }
 
     public Store store() {
         return proxy(Store.class, (proxy, method, arguments) -> {
             if (method.getName().equals("close")) {
                 hints.close();
+                isClosed = true;
                 return null;
             } else if (method.getName().equals("listen")) {
                 hints = isDeaf ? hints : listen((Store.Listener) arguments[0]);
                 return hints;
             }
-            Object result = call(real, method, arguments);
+            boolean lags =
+                    method.getName().equals("read") && laggingReads.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+            Object result = call(lags ? lagging : real, method, arguments);
             if (result instanceof Store.Lease taken) {
                 lease = taken;
                 return behindLine(taken);
@@ -113,10 +140,15 @@ public final class Line {
     }
 
     private Store.Lease behindLine(Store.Lease taken) {
-        return proxy(
-                Store.Lease.class,
-                (proxy, method, arguments) ->
-                        method.getName().equals("identity") ? taken.identity() : call(taken, method, arguments));
+        Store giver = real;
+        return proxy(Store.Lease.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("identity")) {
+                return taken.identity();
+            } else if (method.getName().equals("append") && giver != real && !isCut) {
+                throw new FencedException(true);
+            }
+            return call(taken, method, arguments);
+        });
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -124,9 +156,12 @@ public final class Line {
     }
 
     private Object call(Object target, Method method, Object[] arguments) throws Throwable {
-        String name = method.getName();
+        String name = isQuestion(method, arguments) ? "head" : method.getName();
         calls.computeIfAbsent(name, key -> new AtomicInteger()).incrementAndGet();
         pass(before.remove(name));
+        if (name.equals("append") && !((List<?>) arguments[0]).isEmpty()) {
+            pass(before.remove(CHANGES));
+        }
         if (isCut) {
             throw new StoreException("the line is cut", null);
         }
@@ -137,6 +172,29 @@ public final class Line {
         } catch (InvocationTargetException failure) {
             throw failure.getCause();
         }
+    }
+
+    /* An append without changes and marks only asks for heads, so tests know it by another name. */
+    private static boolean isQuestion(Method method, Object[] arguments) {
+        return method.getName().equals("append")
+                && arguments[0] instanceof List<?> batch
+                && !batch.isEmpty()
+                && batch.stream()
+                        .map(Store.Append.class::cast)
+                        .allMatch(
+                                each -> each.changes().isEmpty() && each.marks().isEmpty());
+    }
+
+    /** Lets a standby answer the next reads. */
+    public void readFrom(Store standby, int reads) {
+        lagging = standby;
+        laggingReads.set(reads);
+    }
+
+    /** Promotes a standby. It sends no notifications, and refuses the earlier leases as a database does after a restore. */
+    public void failOverTo(Store standby) {
+        hints.close();
+        real = standby;
     }
 
     private static void pass(Held held) throws Exception {
@@ -151,6 +209,16 @@ public final class Line {
         all.add(held);
         before.put(method, held);
         return held;
+    }
+
+    /** Holds the next commit that is more than a renewal of the lease. */
+    public Held holdCommitOfChanges() {
+        return holdBefore(CHANGES);
+    }
+
+    /** Whether the process has closed its store. */
+    public boolean isClosed() {
+        return isClosed;
     }
 
     /** Holds the answer to the next call of a method. */

@@ -66,7 +66,13 @@ public final class Processes implements AutoCloseable {
     }
 
     public static <T> T done(CompletableFuture<T> future) {
-        return future.orTimeout(LONG.toSeconds(), TimeUnit.SECONDS).join();
+        boolean isDone = future.handle((result, failure) -> true)
+                .completeOnTimeout(false, LONG.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        if (!isDone) {
+            throw Line.gaveUp("the future did not complete");
+        }
+        return future.join();
     }
 
     @Override

@@ -27,7 +27,9 @@ final class FailoverTest {
                 bob.counter("n").increment();
             };
             order.run();
-            one.commit();
+            while (one.wantsToCommit()) {
+                one.commit();
+            }
             CompletableFuture<Void> confirmed = ann.confirm(order);
             line.holdBefore("append").fail();
             one.commit(); // the next commit has only the first space

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
@@ -334,6 +335,29 @@ final class SpacesTest {
         ann.<String>set("cart").add("tea");
         until(() -> view.equals(Set.of("tea")));
         assertEquals(0, one.spaces().stats().losses());
+    }
+
+    @Test
+    void listenerThatBeganWithTheValue_hearsTheDifferenceOfADeletionAndOfAFence() {
+        Running one = processes.start();
+        Space ann = one.space("ann");
+        stored(ann, () -> ann.text("note").append("Hello world"));
+        StringBuilder shown = new StringBuilder();
+        AtomicReference<String> latest = new AtomicReference<>();
+        ann.text("note").onChange(shown::append, change -> {
+            change.change().applyTo(shown);
+            latest.set(shown.toString());
+        });
+
+        ann.delete();
+        stored(ann, () -> ann.text("note").append("Hello"));
+        until(() -> "Hello".equals(latest.get()));
+        one.line().loseLease();
+        ann.text("note").append(" lost");
+        until(() -> !one.losses().isEmpty());
+        ann.text("note").append("!");
+
+        until(() -> "Hello!".equals(latest.get()));
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
@@ -44,7 +44,7 @@ final class BareClient implements SocketSession {
         connection = network.connect("ann", this).join();
         synchronized (this) {
             send(new Frame.Hello(Frame.VERSION, key, "ann"));
-            send(new Frame.Sync(space, Receipt.NONE, false, VersionDiff.between(server, server), new byte[0]));
+            send(new Frame.Sync(space, SignedVersion.NONE, false, VersionDiff.between(server, server), new byte[0]));
         }
     }
 

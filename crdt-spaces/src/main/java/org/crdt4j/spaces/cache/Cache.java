@@ -15,8 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +76,7 @@ public final class Cache<K, V extends Cached> {
     private final class Slot {
 
         final K key;
-        final ReentrantLock lock = new ReentrantLock();
+        final RankedLock lock = new RankedLock(Rank.CACHE_ENTRY);
         volatile @Nullable V value;
         final AtomicInteger pins = new AtomicInteger();
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,31 +10,42 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a replica that its log lacks. They are numbered in order. If many wait, they are folded into the present state of the
- * objects that they changed, so an outage costs memory for the state and not for each change. Thread-safe.
+ * The changes of a replica that its log lacks, numbered in order. This is the only way into the log: each change comes here with its author,
+ * under the lock of the replica that applies it, and the writer of the log gets it only when it is applied completely. Thread-safe.
+ *
+ * <p>If many local events wait, they are folded into the present state of the objects that they changed. So an outage costs memory for the
+ * state and not for each change. The writer never needs the lock of the replica, which the application may hold for long.
  */
 public final class Unconfirmed {
 
-    /* The thread that writes to the log never needs the replica's lock, which the application may hold for long. */
-
     private static final long FOLD_BYTES = 256 << 10;
-    private static final Duration UNLIMITED = Duration.ofDays(365);
 
     /**
      * What the log lacks.
      *
      * @param number the number of the last change, for {@link #confirm}
      * @param runs in the order in which they are to be applied
+     * @param lastOrigin the identity of the last local event among them; null if there is none
+     * @param lastEvent the number of that event
      */
-    public record Batch(long number, List<Run> runs) {}
+    public record Batch(
+            long number, List<Run> runs, @Nullable ReplicaId lastOrigin, long lastEvent) {
+
+        public boolean hasLocalEvents() {
+            return lastOrigin != null;
+        }
+    }
 
     /**
      * Consecutive messages of one author.
@@ -44,42 +54,61 @@ public final class Unconfirmed {
      */
     public record Run(@Nullable String author, List<byte[]> messages) {}
 
-    /* The origin is null for changes of other replicas, which are never folded. */
-    private record Change(long number, @Nullable ReplicaId origin, long last, Run run) {}
+    /* The origin and the last event are those of local events. The origin is null for changes of other replicas, which are never folded. */
+    private record Change(@Nullable ReplicaId origin, long lastEvent, Run run) {}
+
+    private record Numbered(long number, Change change) {}
 
     private final Replica replica;
     private final Runnable changed;
+    private final LongConsumer edited;
     private final Confirmations confirmations;
 
-    /* Held while an event is taken or the changes are folded; before the replica's lock and this object's. */
-    private final ReentrantLock taking = new ReentrantLock();
+    /* The lock of the replica guards these. Changes are held back while the one before them is not complete. */
+    private final List<Change> heldBack = new ArrayList<>(0);
+    private @Nullable String nextAuthor;
+    private boolean isReceiving;
 
-    /* guarded by taking: the version that the last fold covers */
-    private VersionVector folded = VersionVector.empty();
-    private volatile long dropped;
+    /* whether an event was too large for a message, so that only a fold can store it */
+    private volatile boolean needsFold;
+    private volatile boolean isClosed;
 
-    /* guarded by this */
-    private final ArrayList<Change> changes = new ArrayList<>(0);
-    private long numbers;
-    private long bytes;
-    private long foldAt = FOLD_BYTES;
+    /* These are written under the monitor, under which no other lock is taken. */
+    private volatile long bytes;
+    private volatile long foldAt = FOLD_BYTES;
 
-    /* the authors of local events that have not been taken, by number */
-    private @Nullable Map<Long, String> signed;
+    @GuardedBy("this")
+    private final ArrayList<Numbered> changes = new ArrayList<>(0);
+
+    @GuardedBy("this")
+    private long lastNumber;
 
     /* for each identity under which the replica has written, the last event that the log has */
+    @GuardedBy("this")
     private Map<ReplicaId, Long> stored = Map.of();
 
     /**
-     * Creates an instance; {@link #take} has to get the replica's local events.
+     * Creates an instance. The first two callbacks run under the lock of the replica, and must not wait for another thread.
      *
-     * @param changed called without a lock when there is a new change
+     * @param changed called when there is a new change for the writer
+     * @param edited called with the size of each local event
      * @param callbacks completes the futures
      */
-    public Unconfirmed(Replica replica, Runnable changed, Executor callbacks) {
+    public Unconfirmed(Replica replica, Runnable changed, LongConsumer edited, Executor callbacks) {
         this.replica = replica;
         this.changed = changed;
+        this.edited = edited;
         this.confirmations = new Confirmations(0, callbacks);
+    }
+
+    /** Begins to take the local events of the replica. */
+    public void attach() {
+        ReplicaLog.of(replica).attach(this::take, this::changeEnded);
+    }
+
+    /** Takes no further events. A replica that is being closed may make some, but its successor uses their numbers. */
+    public void detach() {
+        isClosed = true;
     }
 
     /** Records up to which event the log has those of an identity, before the replica resumes it. */
@@ -92,141 +121,153 @@ public final class Unconfirmed {
         }
     }
 
-    /** Adds a local event; for {@link Replica#onLocalEvent}. */
-    public void take(LocalEvent event) {
-        taking.lock();
-        try {
-            if (folded.covers(event.origin(), event.last())) {
-                return;
-            }
-            own(event.origin());
-            if (!event.isWhole()
-                    || hasMissed()
-                    || add(
-                            event.origin(),
-                            event.last(),
-                            new Run(takeAuthor(event.first()), List.of(event.message())))) {
-                fold();
-            }
-        } finally {
-            taking.unlock();
+    /** Returns the last event of one of the replica's own identities that the log is known to have. */
+    public synchronized long lastStored(ReplicaId identity) {
+        return stored.getOrDefault(identity, 0L);
+    }
+
+    /** Names the author of the event that the calling thread is making. It must hold the lock of the replica. */
+    public void setAuthor(String author) {
+        nextAuthor = author;
+    }
+
+    private void take(LocalEvent event) {
+        if (isClosed) {
+            return;
         }
+        List<byte[]> messages = event.isWhole() ? List.of(event.message()) : List.of();
+        heldBack.add(new Change(event.origin(), event.last(), new Run(nextAuthor, messages)));
+        nextAuthor = null;
+        if (event.isWhole()) {
+            edited.accept(Replay.size(messages));
+        } else {
+            needsFold = true;
+        }
+        if (!needsFold && !isReceiving) {
+            passOn();
+        }
+    }
+
+    /**
+     * Applies changes of other replicas under the lock of the replica. In the log they precede the local events that they cause.
+     *
+     * @param apply applies them, and adds their messages to the list that it gets
+     * @return the size of these messages
+     */
+    public long receive(@Nullable String author, Consumer<List<byte[]>> apply) {
+        return ReplicaLog.of(replica).atomically(() -> {
+            List<byte[]> messages = new ArrayList<>();
+            int index = heldBack.size();
+            isReceiving = true;
+            try {
+                apply.accept(messages);
+                return Replay.size(messages);
+            } finally {
+                isReceiving = false;
+                if (!messages.isEmpty()) {
+                    heldBack.add(index, new Change(null, 0, new Run(author, messages)));
+                }
+            }
+        });
+    }
+
+    /* If a fold fails, the change throws, and the next one tries again. */
+    private void changeEnded() {
+        nextAuthor = null;
+        if (needsFold) {
+            fold();
+            edited.accept(bytes);
+        } else if (!heldBack.isEmpty()) {
+            passOn();
+        }
+        if (bytes > foldAt) {
+            fold();
+        }
+    }
+
+    private void passOn() {
+        synchronized (this) {
+            for (Change change : heldBack) {
+                add(change);
+            }
+        }
+        heldBack.clear();
         changed.run();
     }
 
-    /** Adds changes of other replicas. Call it before the replica gets them, so that they precede the events that build on them. */
-    public void add(@Nullable String author, List<byte[]> messages) {
-        add(null, 0, new Run(author, List.copyOf(messages)));
-        changed.run();
-    }
-
-    /** Names the author of the local event with a number, before it is made. */
-    public synchronized void sign(long event, String author) {
-        if (signed == null) {
-            signed = new HashMap<>();
-        }
-        signed.put(event, author);
-    }
-
-    /** Takes {@link #sign} back, because the event was not made. */
-    public synchronized void unsign(long event, String author) {
-        if (signed != null) {
-            signed.remove(event, author);
-        }
-    }
-
-    private synchronized @Nullable String takeAuthor(long event) {
-        return signed == null ? null : signed.remove(event);
-    }
-
-    /* The author of a fold of the events up to a number: the user who has made them all, if there is one. */
-    private synchronized @Nullable String takeCommonAuthor(ReplicaId identity, long last) {
-        Set<@Nullable String> authors = new HashSet<>();
-        long taken = stored.getOrDefault(identity, 0L);
-        for (Change change : changes) {
-            if (change.origin != null) {
-                authors.add(change.run.author);
-                taken = change.last;
+    @GuardedBy("this")
+    private void add(Change change) {
+        changes.add(new Numbered(++lastNumber, change));
+        long size = Replay.size(change.run.messages);
+        setSize(bytes + size, foldAt);
+        if (change.origin != null) {
+            own(change.origin);
+            if (change.run.author != null && size > FOLD_BYTES / 2) {
+                setSize(bytes, foldAt + size); // a fold would not shorten it, and might lose its author
             }
         }
-        for (long event = taken + 1; signed != null && event <= last; event++) {
-            authors.add(takeAuthor(event));
-        }
-        return authors.size() == 1 ? authors.iterator().next() : null;
     }
 
-    /* returns whether it is time to fold */
-    private synchronized boolean add(@Nullable ReplicaId origin, long last, Run run) {
-        changes.add(new Change(++numbers, origin, last, run));
-        long size = Replay.size(run.messages);
-        bytes += size;
-        if (origin != null && run.author != null && size > FOLD_BYTES / 2) {
-            foldAt += size; // a fold would not shorten it, and might lose its author
-        }
-        return bytes > foldAt;
-    }
-
-    private synchronized void own(ReplicaId identity) {
+    @GuardedBy("this")
+    private void own(ReplicaId identity) {
         if (!stored.containsKey(identity)) {
             setStored(identity, 0);
         }
     }
 
-    private boolean hasMissed() {
-        return replica.listenerCalls().dropped() != dropped;
+    @GuardedBy("this")
+    private void setSize(long newBytes, long newFoldAt) {
+        bytes = newBytes;
+        foldAt = newFoldAt;
     }
 
-    /** Makes up for events that the replica has dropped because they came too fast. Call it after a change, without the replica's lock. */
-    public void catchUp() {
-        if (!hasMissed()) {
-            return;
-        }
-        taking.lock();
-        try {
-            if (hasMissed()) {
-                fold();
+    /* The fold has an author only if one user has made all its events. */
+    private void fold() {
+        ReplicaId identity = replica.id();
+        List<byte[]> messages = replica.deltasSince(versionInLog(identity, replica.version()));
+        long lastEvent = replica.version().get(identity);
+        synchronized (this) {
+            for (Change change : heldBack) {
+                add(change);
             }
-        } finally {
-            taking.unlock();
+            Set<@Nullable String> authors = new HashSet<>();
+            for (Numbered each : changes) {
+                if (each.change.origin != null) {
+                    authors.add(each.change.run.author);
+                }
+            }
+            if (changes.removeIf(each -> each.change.origin != null)) {
+                String author = authors.size() == 1 ? authors.iterator().next() : null;
+                add(new Change(identity, lastEvent, new Run(author, messages)));
+            }
+            long size = count();
+            setSize(size, FOLD_BYTES + 2 * size);
+            needsFold = false;
         }
+        heldBack.clear();
         changed.run();
     }
 
-    private void fold() {
-        long droppedBefore = replica.listenerCalls().dropped();
-        ReplicaId identity = replica.id();
+    /* All events of other replicas have come from the log, or precede the fold in it. */
+    private synchronized VersionVector versionInLog(ReplicaId identity, VersionVector version) {
         own(identity);
-        VersionVector version = replica.version();
-        /* made in one step: a state with parts of later events would be stored without their numbers */
-        List<byte[]> messages = replica.deltasSince(inLog(version));
-        synchronized (this) {
-            String author = takeCommonAuthor(identity, version.get(identity));
-            changes.removeIf(change -> change.origin != null);
-            add(identity, version.get(identity), new Run(author, messages));
-            recount();
-            foldAt = FOLD_BYTES + 2 * bytes;
-        }
-        folded = version;
-        dropped = droppedBefore;
-    }
-
-    /* All events of others have come from the log, or precede the fold in it. */
-    private synchronized VersionVector inLog(VersionVector version) {
         Map<ReplicaId, Long> entries = new HashMap<>();
-        version.forEach((origin, event) -> {
-            long known = stored.getOrDefault(origin, event);
+        for (ReplicaId origin : version.origins()) {
+            long known = stored.getOrDefault(origin, version.get(origin));
             if (known > 0) {
                 entries.put(origin, known);
             }
-        });
+        }
         return VersionVector.copyOf(entries);
     }
 
-    private void recount() {
-        bytes = 0;
-        for (Change change : changes) {
-            bytes += Replay.size(change.run.messages);
+    @GuardedBy("this")
+    private long count() {
+        long size = 0;
+        for (Numbered each : changes) {
+            size += Replay.size(each.change.run.messages);
         }
+        return size;
     }
 
     /** Returns what the log lacks, or null. It is returned again until it is confirmed. */
@@ -235,13 +276,18 @@ public final class Unconfirmed {
             return null;
         }
         List<Run> runs = new ArrayList<>(1);
-        for (Change change : changes) {
-            if (runs.isEmpty() || !Objects.equals(runs.get(runs.size() - 1).author, change.run.author)) {
-                runs.add(new Run(change.run.author, new ArrayList<>()));
+        Change local = null;
+        for (Numbered each : changes) {
+            Run run = each.change.run;
+            if (runs.isEmpty() || !Objects.equals(runs.get(runs.size() - 1).author, run.author)) {
+                runs.add(new Run(run.author, new ArrayList<>()));
             }
-            runs.get(runs.size() - 1).messages.addAll(change.run.messages);
+            runs.get(runs.size() - 1).messages.addAll(run.messages);
+            local = each.change.origin == null ? local : each.change;
         }
-        return new Batch(numbers, runs);
+        return local == null
+                ? new Batch(lastNumber, runs, null, 0)
+                : new Batch(lastNumber, runs, local.origin, local.lastEvent);
     }
 
     /** Records that the log has a batch. */
@@ -253,7 +299,7 @@ public final class Unconfirmed {
     /** Records that another replica has taken a batch over. It counts as confirmed when that replica's future completes. */
     public void handOver(Batch batch, CompletableFuture<Void> successor) {
         remove(batch);
-        var unused = successor.whenComplete((stored, failure) -> {
+        var unused = successor.whenComplete((done, failure) -> {
             if (failure == null) {
                 confirmations.confirm(batch.number);
             } else {
@@ -263,60 +309,38 @@ public final class Unconfirmed {
     }
 
     private synchronized void remove(Batch batch) {
-        int count = 0;
-        Change own = null;
-        while (count < changes.size() && changes.get(count).number <= batch.number) {
-            Change change = changes.get(count++);
-            own = change.origin == null ? own : change;
+        if (batch.lastOrigin != null) {
+            setStored(batch.lastOrigin, batch.lastEvent);
         }
-        if (own != null && own.origin != null) {
-            setStored(own.origin, own.last);
-        }
-        changes.subList(0, count).clear();
-        recount();
+        changes.removeIf(each -> each.number <= batch.number);
+        setSize(count(), changes.isEmpty() ? FOLD_BYTES : foldAt);
         if (changes.isEmpty()) {
             changes.trimToSize();
-            foldAt = FOLD_BYTES;
         }
     }
 
-    /** Returns a future that completes when the log has all changes so far. The caller must not hold the replica's lock. */
+    /** Returns the number of the last change. An event that waits for its fold has the next number or a later one. */
+    public synchronized long lastNumber() {
+        return needsFold ? lastNumber + 1 : lastNumber;
+    }
+
+    /** Returns a future that completes when the log has all changes so far. */
     public CompletableFuture<Void> confirmation() {
-        boolean isInterrupted = false;
-        while (!hasAllEvents(UNLIMITED)) {
-            isInterrupted |= Thread.interrupted();
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
-        catchUp();
-        synchronized (this) {
-            return confirmations.of(numbers);
-        }
+        return confirmations.of(lastNumber());
     }
 
-    /** Whether the log has all changes so far. Does not block. */
+    /** Whether a {@link #confirmation} would succeed at once. */
     public boolean isConfirmed() {
-        return hasAllEvents(Duration.ZERO) && !hasMissed() && isEmpty();
+        return confirmations.confirmed() >= lastNumber();
     }
 
-    /* another thread may still be passing the events on */
-    private boolean hasAllEvents(Duration timeout) {
-        try {
-            return replica.listenerCalls().awaitPushes(timeout);
-        } catch (InterruptedException interruption) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /** Whether no change that was taken is waiting. */
+    /** Whether no change is waiting here. A batch that was handed over may still wait elsewhere. */
     public synchronized boolean isEmpty() {
-        return changes.isEmpty();
+        return changes.isEmpty() && !needsFold;
     }
 
     /** Returns the size of the waiting messages. */
-    public synchronized long bytes() {
+    public long bytes() {
         return bytes;
     }
 

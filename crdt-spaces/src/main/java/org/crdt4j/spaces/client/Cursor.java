@@ -6,18 +6,18 @@ import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Input;
 import org.crdt4j.spaces.protocol.Output;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.store.Store;
 
 /**
  * What a client keeps beside a space. Each value is true from the moment at which it is made, so it may be stored at any later time.
  *
  * @param generation of the space on the device
- * @param receipt for all that the device has got from the server, and perhaps more
+ * @param signed for all that the device has got from the server, and perhaps more
  * @param tag of a head at the server whose changes the device has stored
  * @param sentUpTo a position of the local log up to which the server has all changes
  */
-record Cursor(int generation, Receipt receipt, long tag, long sentUpTo) {
+record Cursor(int generation, SignedVersion signed, long tag, long sentUpTo) {
 
     static final String MARK = "server";
     private static final int FORMAT = 1;
@@ -25,19 +25,19 @@ record Cursor(int generation, Receipt receipt, long tag, long sentUpTo) {
     /** The generation of a cursor that holds for any. */
     static final int ANY = -1;
 
-    static final Cursor NONE = new Cursor(ANY, Receipt.NONE, Frame.NO_TAG, 0);
+    static final Cursor NONE = new Cursor(ANY, SignedVersion.NONE, Frame.NO_TAG, 0);
 
     Cursor withTag(long newTag) {
-        return new Cursor(generation, receipt, newTag, sentUpTo);
+        return new Cursor(generation, signed, newTag, sentUpTo);
     }
 
     Cursor withSentUpTo(long position) {
-        return new Cursor(generation, receipt, tag, position);
+        return new Cursor(generation, signed, tag, position);
     }
 
     Map<String, byte[]> toMarks() {
         Output out = new Output().count(FORMAT);
-        receipt.write(out);
+        signed.write(out);
         return Map.of(MARK, out.number(tag).count(sentUpTo).toBytes());
     }
 
@@ -45,7 +45,7 @@ record Cursor(int generation, Receipt receipt, long tag, long sentUpTo) {
         try {
             Input in = new Input(mark.value());
             if (in.count() == FORMAT) {
-                return new Cursor(generation, Receipt.read(in), in.number(), in.count());
+                return new Cursor(generation, SignedVersion.read(in), in.number(), in.count());
             }
         } catch (CorruptDataException damaged) { // reported below
         }

@@ -11,7 +11,7 @@ import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +32,7 @@ final class Round {
     /* If the space is dropped meanwhile, the answer no longer fits. */
     private int drops;
     private byte[] part = {};
+    private VersionVector lastEventsOfPart = VersionVector.empty();
     private boolean awaitsAnswer;
     private Frame.@Nullable State state;
     private final ByteArrayOutputStream changes = new ByteArrayOutputStream(0);
@@ -91,7 +92,7 @@ final class Round {
             }
             return false;
         });
-        if (isAhead) { // a reader could put anything in the place of what the server has lost
+        if (isAhead) { // a read-only client may not upload lost data, so it starts again
             restart(SpaceHost.Cause.RESTORED, "the database of the server was restored");
         }
         track.uploadFrom = server;
@@ -99,19 +100,22 @@ final class Round {
         track.doneBytes = 0;
         track.totalBytes = track.parts.stream().mapToLong(each -> each.length).sum();
         if (!track.parts.isEmpty() && server.isEmpty()) {
-            client.tracks.save(); // the generation, or a crash could bring these changes into the next one
+            client.tracks.save(); // without the generation, a restart might upload into a recreated space
         }
     }
 
     private void ask() {
         track.isOutdated = false;
         part = track.parts.isEmpty() ? part : track.parts.element();
-        Receipt receipt = track.cursor.receipt();
+        SignedVersion signed = track.cursor.signed();
         client.spaces.use(track.space, loaded -> {
+            if (part.length > 0) {
+                lastEventsOfPart = ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(part));
+            }
             VersionDiff has =
-                    VersionDiff.between(receipt.version(), loaded.replica().version());
+                    VersionDiff.between(signed.version(), loaded.replica().version());
             Frame.Sync sync = new Frame.Sync(
-                    track.space, track.server == null ? receipt : null, !track.covered.isEmpty(), has, part);
+                    track.space, track.server == null ? signed : null, !track.covered.isEmpty(), has, part);
             after(loaded.confirmation(), () -> send(sync));
             return true;
         });
@@ -158,13 +162,13 @@ final class Round {
 
     private void apply(Frame.State answer) {
         Cursor before = track.cursor;
-        VersionVector known = answer.keepsReceipt() ? before.receipt().version() : VersionVector.empty();
+        VersionVector known = answer.keepsSigned() ? before.signed().version() : VersionVector.empty();
         VersionVector server = answer.version().applyTo(known);
-        Receipt receipt = new Receipt(answer.generation(), known.join(server), answer.seal());
+        SignedVersion signed = new SignedVersion(answer.generation(), known.join(server), answer.signature());
         List<byte[]> messages = Frames.unpack(changes.toByteArray());
         client.spaces.use(track.space, loaded -> {
             /* first, so that it is in the commit of the changes */
-            client.tracks.move(track, new Cursor(loaded.head().generation(), receipt, Frame.NO_TAG, before.sentUpTo()));
+            client.tracks.move(track, new Cursor(loaded.head().generation(), signed, Frame.NO_TAG, before.sentUpTo()));
             String problem = messages.isEmpty() ? null : loaded.receive(messages);
             if (!loaded.replica().version().covers(server)) {
                 throw new IllegalStateException(
@@ -185,6 +189,9 @@ final class Round {
             track.dropUpload(); // the next one has the server's time
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY || answer.verdict() == Frame.Verdict.REFUSED) {
             track.refuse(PrintableText.escape(answer.reason()));
+        } else if (!server.covers(lastEventsOfPart)) { // release 0.3.0 may answer so after a failover
+            track.dropUpload();
+            pause("the server has not stored the changes");
         } else if (part.length > 0) {
             partStored(server);
         }
@@ -195,8 +202,8 @@ final class Round {
         track.server = server;
         track.mayWrite = mayWrite;
         track.isDenied = false;
-        track.failures = 0;
-        if (server.covers(track.cursor.receipt().version())) { // or the next start would not bring back what was lost
+        track.failures = track.pause == null ? 0 : track.failures;
+        if (server.covers(track.cursor.signed().version())) { // or the next start would not bring back what was lost
             client.tracks.move(track, track.cursor.withTag(answer.tag()));
         }
         client.rounds.ended(this, true);
@@ -233,7 +240,7 @@ final class Round {
 
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
     private void deny() {
-        if (!track.cursor.receipt().version().isEmpty()) {
+        if (!track.cursor.signed().version().isEmpty()) {
             client.tracks.drop(track, SpaceHost.Cause.REVOKED, Rounds.NO_ACCESS);
         }
         track.isDenied = true;

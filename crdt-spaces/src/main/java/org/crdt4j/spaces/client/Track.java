@@ -50,7 +50,7 @@ final class Track {
     /** The count of the changes that are in the present upload. */
     long uploadEdits;
 
-    /** The version in the last answer on this connection; null if the next request has to show the receipt. */
+    /** The version in the last answer on this connection; null if the next request has to show the signed version. */
     @Nullable
     VersionVector server;
 

@@ -84,7 +84,7 @@ final class Tracks {
 
     /** Whether a version has events of this device that no server has confirmed. */
     boolean hasUnconfirmed(Track track, VersionVector version) {
-        VersionVector confirmed = track.cursor.receipt().version();
+        VersionVector confirmed = track.cursor.signed().version();
         return version.origins().stream()
                 .anyMatch(origin -> version.get(origin) > confirmed.get(origin)
                         && client.device.key().owns(track.space, origin));

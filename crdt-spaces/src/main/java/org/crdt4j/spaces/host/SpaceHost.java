@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaObjects;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Leases;
@@ -103,9 +104,19 @@ public final class SpaceHost implements Archive.Host {
     /** Applies what the store has now, if the space is loaded, unless its head has a tag that is known to be the latest. */
     public void refresh(String space, @Nullable Long latestTag) {
         LoadedSpace loaded = spaces.cache.peek(space);
-        if (latestTag == null || loaded == null || loaded.head().tag() != latestTag) {
+        if (latestTag == null || loaded == null || !loaded.isAt(latestTag)) {
             spaces.reader.refresh(space);
         }
+    }
+
+    /** Calls a listener with the name of each space that was loaded again in place of a stale copy. It must not block. */
+    public Subscription onReplaced(Consumer<String> listener) {
+        return spaces.onReplaced(listener);
+    }
+
+    /** Whether the memory allows a space to take more data from a remote user. */
+    public boolean hasRoomFor(LoadedSpace loaded) {
+        return spaces.hasRoomFor(loaded);
     }
 
     /** Runs code of the application, and returns a future that completes when the store has its changes. */
@@ -121,7 +132,7 @@ public final class SpaceHost implements Archive.Host {
     /** Records that a client has a space, and may come back with changes after any time. */
     public void expectLateChanges(LoadedSpace loaded) {
         if (!loaded.hasClients) {
-            Milestones.noteClients(store, loaded.name(), loaded.generation());
+            Milestones.noteClients(store, loaded.name(), loaded.generation().number());
             loaded.hasClients = true;
         }
     }
@@ -156,16 +167,16 @@ public final class SpaceHost implements Archive.Host {
             case RESTORED -> Reason.FENCED;
         };
         Replica copy = spaces.use(space, loaded -> {
-            loaded.dropping = new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted);
+            loaded.setDropping(new LoadedSpace.Dropping(reason, cause != Cause.ASKED, false, deleted));
             try {
                 store.delete(space);
             } catch (RuntimeException failure) {
-                loaded.dropping = null;
+                loaded.setDropping(null);
                 throw failure;
             }
             loaded.end(Reason.DELETED);
-            loaded.dropping = new LoadedSpace.Dropping(
-                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted);
+            loaded.setDropping(new LoadedSpace.Dropping(
+                    reason, cause != Cause.ASKED, hasLoss.test(loaded.replica().version()), deleted));
             return loaded.replica();
         });
         spaces.reader.request(space);

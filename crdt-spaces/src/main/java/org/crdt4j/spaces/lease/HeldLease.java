@@ -2,24 +2,33 @@
 package org.crdt4j.spaces.lease;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.jspecify.annotations.Nullable;
 
-/** The time in which this process holds one lease. Thread-safe. */
+/** One lease of this process, with the time of its last renewal and the spaces that were last written under it. Thread-safe. */
 public final class HeldLease {
+
+    private static final int REMEMBERED_SPACES = 4_096;
 
     public final Store.Lease lease;
 
-    /** Tells it from an earlier lease of the same identity, whose lost changes had the numbers that new ones get. */
-    public final int lineage = ThreadLocalRandom.current().nextInt();
+    private volatile int lineage = newLineage();
+
+    /* in the order of their use */
+    @GuardedBy("this")
+    private final Map<String, Store.Head> written = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Duration duration;
     private volatile boolean isOver;
     private volatile boolean wasNeverShared;
     private volatile Moment renewed;
 
-    /* Both clocks are asked, since the first stops while the machine sleeps, and the second can be set back. */
+    /** A time by two clocks, because {@code nanoTime} stops while the machine sleeps and the wall clock can be set back. */
     public record Moment(long nanos, long millis) {
 
         public static Moment now() {
@@ -38,17 +47,54 @@ public final class HeldLease {
         lease = store.lease(duration);
     }
 
+    /**
+     * Returns a positive number that tells this holder from the other holders of the same identity. Their lost events had the numbers that
+     * new ones get.
+     */
+    public int lineage() {
+        return lineage;
+    }
+
+    /** Returns a lineage for a new holder. */
+    public static int newLineage() {
+        return ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+    }
+
+    /** Records the head of a log after a commit with events of this lease. */
+    public synchronized void wrote(String space, Store.Head head) {
+        written.put(space, head);
+        if (written.size() > REMEMBERED_SPACES) {
+            written.remove(written.keySet().iterator().next());
+        }
+    }
+
+    /** Returns the head after the last events of this lease in a space, or null if it is unknown. A read that has it has all of them. */
+    public synchronized Store.@Nullable Head lastWritten(String space) {
+        return written.get(space);
+    }
+
+    /** Records that events of a space were dropped while the lease goes on, so that their numbers will be used again. */
+    public synchronized void droppedEvents(String space) {
+        written.remove(space);
+        lineage = newLineage();
+    }
+
+    /** Whether the lease cannot have expired, so that no other process can have taken the identity. */
+    public boolean isUnexpired() {
+        return renewed.isWithin(duration);
+    }
+
     /** Records a commit that was begun at some moment. */
     public void renewed(Moment begun) {
         renewed = begun;
     }
 
     /**
-     * Ends it because the store was restored or replaced. Nobody gets the identity afterwards, but if the lease has expired, somebody may have
-     * got it before.
+     * Ends it because the store was restored or replaced. No process gets the identity afterwards, but if the lease has expired, another process
+     * may have taken it before.
      */
     public void endByRestore() {
-        wasNeverShared = renewed.isWithin(duration);
+        wasNeverShared = isUnexpired();
         isOver = true;
     }
 

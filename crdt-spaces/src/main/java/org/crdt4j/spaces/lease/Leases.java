@@ -2,17 +2,21 @@
 package org.crdt4j.spaces.lease;
 
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 
 /** The lease of this process. When it has ended, the next caller takes another. Thread-safe. */
 public final class Leases {
 
     private final Store store;
     private final Duration duration;
-    private final ReentrantLock taking = new ReentrantLock();
+    private final RankedLock taking = new RankedLock(Rank.LEASE);
     private volatile HeldLease current;
+
+    @GuardedBy("taking")
     private boolean isClosed;
 
     public Leases(Store store, Duration duration) {

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.crdt4j.spaces.cache.Cache;
+import org.crdt4j.spaces.threads.Rank;
+import org.crdt4j.spaces.threads.RankedLock;
 import org.jspecify.annotations.Nullable;
 
 /** The spaces that a thread is using. Not thread-safe: each thread has its own, while it is within a call. */
@@ -28,6 +30,7 @@ public final class Caller {
             }
             return code.apply(outer);
         }
+        RankedLock.checkMayTake(Rank.CACHE_ENTRY);
         LoadedSpace loaded = cache.acquire(space);
         INNERMOST.set(loaded);
         try {
@@ -35,12 +38,18 @@ public final class Caller {
         } finally {
             INNERMOST.set(outer);
             try {
-                loaded.settle();
+                loaded.measureIfDue();
                 note(loaded);
             } finally {
                 cache.release(loaded);
             }
         }
+    }
+
+    /** Whether the calling thread holds the lock of a space. */
+    public static boolean isInsideASpace() {
+        LoadedSpace outer = INNERMOST.get();
+        return outer != null && outer.isLockedHere();
     }
 
     /** Refuses what could wait for another thread, if this one holds the lock of a space. */
@@ -61,7 +70,8 @@ public final class Caller {
     static void note(LoadedSpace loaded) {
         Caller caller = CONFIRMING.get();
         if (caller != null && caller.used.add(loaded) && caller.used.size() > caller.pruneAt) {
-            caller.used.removeIf(LoadedSpace::isConfirmed); // they would stay in memory after they are unloaded
+            caller.used.removeIf(
+                    each -> each.unconfirmed.isConfirmed()); // they would stay in memory after they are unloaded
             caller.pruneAt = Math.max(caller.pruneAt, 2 * caller.used.size());
         }
     }

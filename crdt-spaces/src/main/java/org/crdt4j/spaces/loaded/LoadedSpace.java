@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.LostChangesException;
@@ -22,15 +28,22 @@ import org.crdt4j.spaces.cache.Cached;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.log.LogTail;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store.Head;
-import org.crdt4j.spaces.threads.Threads;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
-/** A space in memory, under one lease and in one generation: its replica, how far that reflects the log, and what the log lacks. Thread-safe. */
+/**
+ * A space in memory, under one lease and in one generation: its replica, how far that reflects the log, and what the log lacks. Thread-safe.
+ *
+ * <p>The replica has all entries up to the {@linkplain #head head}. The head moves only when a read has been applied, or when a commit has
+ * stored changes that were applied before.
+ */
 public final class LoadedSpace extends Cached {
 
     /**
@@ -38,50 +51,84 @@ public final class LoadedSpace extends Cached {
      *
      * @param isReported whether the application hears of a loss
      * @param hasLoss whether changes that the device has stored are lost
-     * @param deleted runs before anybody can see the space empty; may be repeated
+     * @param deleted runs before the application can see the space empty; may be repeated
      */
     public record Dropping(Reason reason, boolean isReported, boolean hasLoss, Runnable deleted) {}
+
+    /**
+     * The result of a query of the replica.
+     *
+     * @param head a head whose entries the replica had
+     * @param isExact whether it had nothing else, so that the tag of the head stands for the result
+     */
+    public record AtHead<R>(R result, Head head, boolean isExact) {}
 
     /** The author of what has come from the server, in the log of a device. */
     private static final String SERVER = "server";
 
-    /* The monitor guards the head, the footprint and the tail. It is never held together with the lock of the replica. */
+    /** Whether the store is known to have the mark of a space with clients. */
+    public volatile boolean hasClients;
+
+    /** Whether a bounded counter had rights of an identity that a restore has ended, when that was last checked. */
+    public volatile boolean hasStrandedRights;
+
+    final Unconfirmed unconfirmed;
 
     private final Settings settings;
     private final Cache<String, LoadedSpace> cache;
     private final Diagnostics diagnostics;
+    private final Losses losses;
     private final Wiring wiring;
+    private final Consumer<LoadedSpace> changed;
     private final String name;
     private final Replica replica;
-    public final Unconfirmed unconfirmed;
+
+    /* The monitor may be taken under the lock of the replica. No other lock is taken under it. */
+    @GuardedBy("this")
     private final Footprint footprint = new Footprint();
+
+    @GuardedBy("this")
     private final LogTail tail = new LogTail();
-    private volatile boolean hasDoubled;
 
-    /* Two readers at once would mix the pieces of a large change. */
-    private final ReentrantLock applying = new ReentrantLock();
+    /* The end of the last commit of this copy. It is beyond the head while entries of other processes before it are not read. */
+    @GuardedBy("this")
+    private long committedUpTo;
 
-    /* null until it is loaded */
-    private volatile @Nullable HeldLease held;
+    /* the number of the last change that was reported as lost; -1 before the first report */
+    @GuardedBy("this")
+    private long reportedUpTo = -1;
 
-    /* All entries up to here are applied. The tag is 0 while a later one is refused. */
+    @GuardedBy("this")
+    private boolean isClosed;
+
+    /* These are written under the monitor. The tag of the head is 0 while a later entry is refused. */
     private volatile Head head = Head.NONE;
-    private volatile long readAt;
     private volatile boolean isBehind;
-    private volatile boolean isSucceeded;
+    private volatile boolean hasDoubled;
     private volatile @Nullable LostChangesException lost;
-    public volatile @Nullable Dropping dropping;
 
-    /** Whether the store is known to have the mark of a space with clients. */
-    public volatile boolean hasClients;
+    /* Loading sets these. The events are null if the replica keeps a random identity. */
+    private volatile @Nullable HeldLease held;
+    private volatile @Nullable OwnEvents own;
+    private volatile Generation generation = new Generation(0, 0);
+    private volatile long readAt;
 
-    /** Creates an empty space. {@code changed} is called whenever it has a new change for the store. */
+    /* the number of hints of other processes' commits, and how many of them had come when the last read began */
+    private final AtomicInteger hints = new AtomicInteger();
+    private volatile int hintsRead;
+
+    private volatile boolean isSucceeded;
+    private volatile boolean hasLostConfirmedChanges;
+    private volatile @Nullable Dropping dropping;
+
+    /** Creates an empty space. {@code changed} is called whenever it has a change for the store. */
     LoadedSpace(
             String name,
             Settings settings,
             Cache<String, LoadedSpace> cache,
-            Threads threads,
+            Executor callbacks,
             Diagnostics diagnostics,
+            Losses losses,
             Wiring wiring,
             Consumer<LoadedSpace> changed) {
         super(cache);
@@ -89,45 +136,43 @@ public final class LoadedSpace extends Cached {
         this.settings = settings;
         this.cache = cache;
         this.diagnostics = diagnostics;
+        this.losses = losses;
         this.wiring = wiring;
+        this.changed = changed;
         replica = wiring.replica(name).open();
-        replica.listenerCalls().forPeersBy(threads.callbacks);
-        unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), threads.callbacks);
+        replica.listenerCalls().forPeersBy(callbacks);
+        unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
     }
 
-    /** Whether the calling thread is inside an update or a query of the replica. */
-    boolean isLockedHere() {
-        return wiring.isLockedHere(replica);
-    }
-
-    /** Whether this is the space of a name in a cache. */
-    boolean is(Cache<String, LoadedSpace> otherCache, String space) {
-        return cache == otherCache && name.equals(space);
-    }
-
-    public String name() {
-        return name;
-    }
-
-    public Replica replica() {
-        return replica;
-    }
-
-    /** Reads the space, and continues under the identity of the lease. */
-    void load(HeldLease mine, LogRead reading, @Nullable LoadedSpace before, Runnable admit) {
+    /**
+     * Applies the first read, and continues under the identity of the lease.
+     *
+     * @param isProven whether the read is known to have all events of that identity
+     * @param before the stale copy that this one replaces, if any
+     * @param admit waits until the cache has room
+     */
+    void load(
+            HeldLease lease,
+            LogRead read,
+            Generation present,
+            boolean isProven,
+            @Nullable LoadedSpace before,
+            Runnable admit) {
         readAt = System.nanoTime();
+        generation = present;
         synchronized (this) {
-            head = new Head(reading.head.generation(), 0, 0);
-            tail.add(reading);
-            footprint.expect(reading.snapshotBytes + reading.changeBytes);
+            head = new Head(present.number(), 0, 0);
+            tail.add(read);
+            footprint.expect(read.snapshotBytes + read.changeBytes);
             account();
         }
         admit.run();
-        held = mine;
-        ReplicaLog.of(replica).setLineage(mine.lineage + generation());
-        replica.onLocalEvent(this::take);
-        boolean isWhole = apply(reading);
-        if (isMemoryShort() || !guess(reading)) {
+        held = lease;
+        int lineage = lease.lineage();
+        ReplicaLog.of(replica).setLineage(lineage + present.number());
+        unconfirmed.attach();
+        boolean isWhole = apply(read);
+        if (isMemoryShort() || !guess(read)) {
             measure();
         }
         admit.run();
@@ -135,52 +180,60 @@ public final class LoadedSpace extends Cached {
             succeed(before, isWhole);
         }
         if (isWhole) { // a refused entry may have events of the identity, so the replica then keeps its random one
-            ReplicaId identity = wiring.identity(name, HeldLease.identity(mine.lease.identity(), name, generation()));
-            unconfirmed.setStored(identity, replica.version().get(identity));
-            replica.succession().resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+            ReplicaId identity =
+                    wiring.identity(name, HeldLease.identity(lease.lease.identity(), name, present.number()));
+            long lastEvent = replica.version().get(identity);
+            unconfirmed.setStored(identity, lastEvent);
+            own = new OwnEvents(identity, lineage, lastEvent, read.head.position(), isProven);
+            if (!replica.succession()
+                    .resume(identity, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE))) {
+                own = null;
+            }
         }
         expire();
     }
 
-    /** Removes what has expired, and records the age of the last changes. Not while changes may be missing, as on a client: they may have renewed it. */
-    public void expire() {
-        if (!isBehind && !isStale() && !settings.isClient()) {
-            replica.expire();
-        }
-    }
-
+    /* If the store has an earlier generation, it has lost a deletion. That is not repeated, since it could delete what was stored meanwhile. */
     private void succeed(LoadedSpace before, boolean isWhole) {
-        boolean isSameSpace = before.generation() == generation();
+        boolean isSameGeneration = generation.isSameAs(before.generation);
+        boolean isDeleted = !isSameGeneration && generation.number() >= before.generation.number();
         boolean takesAll = before.awaitsSuccessor();
-        if (isSameSpace && isWhole && (takesAll || before.isConfirmed())) {
-            recover(before, takesAll);
-        }
+        boolean hasAll = isSameGeneration && recover(before, takesAll, isWhole);
+        before.hasLostConfirmedChanges = !hasAll && !isDeleted;
         before.isSucceeded = true;
-        if (!takesAll || !before.unconfirmed.isEmpty()) {
-            before.end(generation() > before.generation() ? Reason.DELETED : Reason.FENCED);
+        if (!takesAll || !hasAll || !before.unconfirmed.isEmpty()) {
+            before.end(isDeleted ? Reason.DELETED : Reason.FENCED);
         }
     }
 
     /* A restored store may lack changes that it had confirmed, so they are written again. Unconfirmed ones go with them only if no other
-     * process can have used their numbers. */
-    private void recover(LoadedSpace before, boolean takesAll) {
-        Unconfirmed.Batch open = before.unconfirmed.batch();
+     * process can have used their numbers. Returns whether this copy has all that the earlier one had. */
+    private boolean recover(LoadedSpace before, boolean takesAll, boolean isWhole) {
+        record Rest(Unconfirmed.@Nullable Batch open, List<byte[]> missing) {}
         VersionVector stored = replica.version();
-        if (!stored.covers(before.replica().version())) {
-            List<byte[]> missing = before.replica().deltasSince(stored);
-            if (!takesAll && !before.isConfirmed()) {
-                return; // a thread was in the middle of a change
+        Optional<Rest> rest = ReplicaLog.of(before.replica).atomically(() -> {
+            Unconfirmed.Batch open = before.unconfirmed.batch();
+            boolean isCovered = stored.covers(before.replica.version());
+            boolean mayTakeOpen = takesAll && before.makerOf(stored::get, true) == OwnEvents.Maker.THIS_COPY;
+            if ((open != null && !mayTakeOpen) || (!isWhole && (open != null || !isCovered))) {
+                return Optional.empty();
             }
-            merge(missing, ReplicaLog.of(replica)::replayOne);
+            return Optional.of(new Rest(open, isCovered ? List.of() : before.replica.deltasSince(stored)));
+        });
+        if (rest.isEmpty()) {
+            return false;
         }
-        if (takesAll && open != null) {
+        merge(rest.get().missing, ReplicaLog.of(replica)::replayOne);
+        Unconfirmed.Batch open = rest.get().open;
+        if (open != null) {
             before.unconfirmed.handOver(open, confirmation());
         }
+        return true;
     }
 
     /**
-     * Whether its lease has ended, but its unconfirmed changes can still be stored by the loaded that replaces it. Not if it may have been
-     * read after the restore: they may then have the numbers of lost events, which clients and other processes still have.
+     * Whether its lease has ended, but its unconfirmed changes can still be stored by the copy that replaces it. That is not so if it may have
+     * been read after the restore: the changes may then have the numbers of lost events, which clients and other processes still have.
      */
     @Override
     protected boolean awaitsSuccessor() {
@@ -192,67 +245,213 @@ public final class LoadedSpace extends Cached {
         return isSucceeded && unconfirmed.isEmpty();
     }
 
-    /** Applies and stores changes of other replicas. */
-    public void merge(List<byte[]> messages, Function<byte[], Reaction> receiver) {
-        unconfirmed.add(null, messages);
-        for (byte[] message : messages) {
-            String unused = Replay.apply(receiver, message); // what is refused now is in the log for the next load
+    /** Removes what has expired. It does nothing while changes may be missing, as on a client, since they may have renewed an object. */
+    public void expire() {
+        if (!isBehind && !isStale() && !settings.isClient()) {
+            replica.expire();
         }
-        measure();
+    }
+
+    /** Applies and stores changes of other replicas. What is refused now is in the log for the next load. */
+    public void merge(List<byte[]> messages, Function<byte[], Reaction> receiver) {
+        long bytes = unconfirmed.receive(null, log -> {
+            log.addAll(messages);
+            messages.forEach(message -> Replay.apply(receiver, message));
+        });
+        if (bytes > 0) {
+            measure();
+        }
     }
 
     /** Applies and stores what the server of a client has sent. Returns why some of it was not applied, or null. */
     public @Nullable String receive(List<byte[]> messages) {
-        unconfirmed.add(SERVER, messages);
-        grow(Replay.size(messages));
-        return Replay.apply(replica, messages);
+        AtomicReference<@Nullable String> problem = new AtomicReference<>();
+        grow(unconfirmed.receive(SERVER, log -> {
+            log.addAll(messages);
+            problem.set(Replay.apply(replica, messages));
+        }));
+        return problem.get();
     }
 
     /** Applies and stores the upload of a client, or throws and changes nothing. */
     public void accept(String author, byte[] upload, Predicate<ReplicaId> mayWrite) {
-        grow(Replay.size(ReplicaLog.of(replica)
-                .receiveWhole(List.of(upload), mayWrite, accepted -> unconfirmed.add(author, accepted))));
+        grow(unconfirmed.receive(
+                author, log -> log.addAll(ReplicaLog.of(replica).receiveWhole(List.of(upload), mayWrite))));
     }
 
-    /** Applies what the log has beyond the head. */
-    void take(LogRead reading) {
-        synchronized (this) {
-            if (!isBehind) { // otherwise it is counted already
-                tail.add(reading);
+    /** Names the author of the event that the calling thread is making, within an update of the replica. */
+    public void setAuthor(String author) {
+        unconfirmed.setAuthor(author);
+    }
+
+    private void edited(long messageBytes) {
+        grow(messageBytes);
+        wiring.edited(name);
+    }
+
+    /** Runs a query of the replica while nothing changes, and says which head the result belongs to. */
+    public <R> AtHead<R> atHead(Function<Replica, R> query) {
+        return ReplicaLog.of(replica).atomically(() -> {
+            R result = query.apply(replica);
+            boolean isStored = unconfirmed.isEmpty(); // first, since a commit moves the head before it confirms
+            synchronized (this) {
+                return new AtHead<>(
+                        result, head, isStored && !isBehind && !isStale() && head.position() >= committedUpTo);
             }
-            grow(reading.snapshotBytes + reading.changeBytes);
+        });
+    }
+
+    /** Returns a token of all that the replica has. */
+    public ReadToken readToken() {
+        OwnEvents events = own;
+        long lastStored = events == null ? 0 : unconfirmed.lastStored(events.identity);
+        ReadToken token = replica.readToken();
+        return events == null ? token : Takeovers.withLineage(token, events.identity, lastStored, events.lineage);
+    }
+
+    /** Records that another process has committed, before the space is read again. */
+    void hinted() {
+        hints.incrementAndGet();
+    }
+
+    int hints() {
+        return hints.get();
+    }
+
+    /** Whether the head has a tag, and no later commit is known. Hints may come in any order, so the tag of the last one does not prove that. */
+    public synchronized boolean isAt(long tag) {
+        return head.tag() == tag && head.position() >= committedUpTo && hintsRead == hints.get();
+    }
+
+    /**
+     * Applies what the log has beyond the head, unless it has events of this copy's identity that another may have made.
+     *
+     * @param hintsBefore the number of hints when the read began
+     */
+    void take(LogRead read, int hintsBefore) {
+        OwnEvents.Maker maker = makerOf(identity -> read.lastEventOf(identity, replica), lease().isUnexpired());
+        if (maker == OwnEvents.Maker.ANOTHER) {
+            lease().droppedEvents(name);
+            end(Reason.FENCED);
+        } else if (maker == OwnEvents.Maker.THIS_COPY) {
+            synchronized (this) {
+                if (!isBehind) { // otherwise it is counted already
+                    tail.add(read);
+                }
+                grow(read.snapshotBytes + read.changeBytes);
+            }
+            apply(read);
+            hintsRead = hintsBefore;
+            OwnEvents events = own;
+            if (events != null && events.readUpTo(read.head.position())) {
+                changed.accept(this);
+            }
         }
-        applying.lock();
-        try {
-            apply(reading);
-        } finally {
-            applying.unlock();
-        }
+    }
+
+    private OwnEvents.Maker makerOf(ToLongFunction<ReplicaId> lastEventInStore, boolean isLeaseUnexpired) {
+        OwnEvents events = own;
+        return events == null
+                ? OwnEvents.Maker.THIS_COPY
+                : events.makerOf(lastEventInStore.applyAsLong(events.identity), unconfirmed, isLeaseUnexpired);
     }
 
     /* The head stops before an entry that is refused, so that entry is read again. */
-    private boolean apply(LogRead reading) {
-        LogRead.Refused refused = reading.applyTo(replica);
-        if (refused != null && !isBehind) {
-            diagnostics.refused(name, refused.reason());
-        }
-        Head reached = refused == null ? reading.head : new Head(generation(), refused.after(), 0);
-        synchronized (this) {
-            if (reached.position() >= head.position()) {
-                head = reached;
-                isBehind = refused != null;
+    private boolean apply(LogRead read) {
+        boolean wasBehind = isBehind;
+        Optional<LogRead.Refused> refused = ReplicaLog.of(replica).atomically(() -> {
+            LogRead.Refused first = read.applyTo(replica);
+            Head reached = first == null ? read.head : new Head(generation.number(), first.after(), 0);
+            synchronized (this) {
+                if (reached.position() >= head.position()) {
+                    head = reached;
+                    isBehind = first != null;
+                }
             }
+            return Optional.ofNullable(first);
+        });
+        if (refused.isPresent() && !wasBehind) {
+            diagnostics.refused(name, refused.get().reason());
         }
         replica.trim();
         snapshotIfDue();
-        return refused == null;
+        return refused.isEmpty();
     }
 
-    private void take(LocalEvent event) {
-        unconfirmed.take(event);
-        /* a change that is too large for a message has been folded */
-        grow(event.isWhole() ? Replay.size(List.of(event.message())) : unconfirmed.bytes());
-        wiring.edited(name);
+    /** Whether the writer has to ask for the head of the log before it stores a batch. */
+    boolean needsHeadFor(Unconfirmed.Batch batch) {
+        OwnEvents events = own;
+        return batch.hasLocalEvents() && events != null && events.needsHead();
+    }
+
+    /** Records the head that an empty commit has seen. Returns false if the log has to be read before events are stored. */
+    boolean headIs(Head inStore) {
+        return Objects.requireNonNull(own).headIs(inStore);
+    }
+
+    boolean mayStore(Unconfirmed.Batch batch) {
+        OwnEvents events = own;
+        return !batch.hasLocalEvents() || events == null || events.mayBeStored();
+    }
+
+    /** Records that the commit of a batch begins, and returns the marks that go with it. */
+    Map<String, byte[]> beginCommit(Unconfirmed.Batch batch) {
+        Map<String, byte[]> marks = new HashMap<>(wiring.marks(name, generation.number()));
+        OwnEvents events = own;
+        if (events != null && batch.hasLocalEvents()) {
+            marks.putAll(events.beginCommit());
+        }
+        if (head.position() == 0) {
+            marks.putAll(generation.marks());
+        }
+        return marks;
+    }
+
+    /** Records that a batch is the end of a log with this head. Returns false if other processes wrote entries before it that are not applied. */
+    boolean endCommit(Unconfirmed.Batch batch, long bytes, Head after) {
+        boolean follows;
+        synchronized (this) {
+            committedUpTo = after.position();
+            follows = after.position() == head.position() + batch.runs().size();
+            if (follows) {
+                head = after;
+                tail.addRows(batch.runs().size(), bytes);
+            }
+        }
+        OwnEvents events = batch.hasLocalEvents() ? own : null;
+        if (events != null) {
+            lease().wrote(name, after); // before the confirmation lets the space be unloaded
+        }
+        snapshotIfDue(); // before the confirmation too, since closing waits only for the snapshots that are due by then
+        unconfirmed.confirm(batch);
+        if (events != null) {
+            events.endCommit();
+        }
+        account();
+        return follows;
+    }
+
+    private void snapshotIfDue() {
+        boolean isDue;
+        synchronized (this) {
+            isDue = tail.takeDue();
+        }
+        if (isDue) {
+            wiring.snapshotIsDue(name);
+        }
+    }
+
+    /** Returns the weight of the entries after the last snapshot. */
+    public synchronized long tail() {
+        return tail.weight();
+    }
+
+    /** Records a snapshot that was begun when the tail of the log had some weight. */
+    public void snapshotMade(long tailBefore, long bytes) {
+        synchronized (this) {
+            tail.replaced(tailBefore, bytes);
+        }
+        snapshotIfDue();
     }
 
     private synchronized void grow(long messageBytes) {
@@ -261,9 +460,8 @@ public final class LoadedSpace extends Cached {
         account();
     }
 
-    /** Must follow each use, outside the lock of the replica. */
-    public void settle() {
-        unconfirmed.catchUp();
+    /** Measures the heap if the estimate has become too rough. Must follow each use, outside the lock of the replica. */
+    public void measureIfDue() {
         if (hasDoubled && (isMemoryShort() || isLoose())) {
             measure();
         }
@@ -273,9 +471,9 @@ public final class LoadedSpace extends Cached {
         return cache.bytes() > settings.memory() / 2;
     }
 
-    /* the upkeep measures it later */
-    private synchronized boolean guess(LogRead reading) {
-        boolean isSmall = footprint.guess(reading.snapshotBytes + reading.changeBytes);
+    /* A small space gets an estimate at first, and the upkeep measures it later. */
+    private synchronized boolean guess(LogRead read) {
+        boolean isSmall = footprint.guess(read.snapshotBytes + read.changeBytes);
         grow(0);
         return isSmall;
     }
@@ -284,10 +482,13 @@ public final class LoadedSpace extends Cached {
         return footprint.isLoose();
     }
 
-    /** Tightens the bound of the heap if that is worth the time. */
-    public void measureIfGrown() {
+    /** Returns an upper bound for its heap, which is measured first if the estimate has doubled. */
+    public long heapBytes() {
         if (hasDoubled) {
             measure();
+        }
+        synchronized (this) {
+            return footprint.heap(unconfirmed.bytes());
         }
     }
 
@@ -305,70 +506,30 @@ public final class LoadedSpace extends Cached {
         }
     }
 
-    /** Records that a batch is the end of a log with this head. Returns false if other processes wrote entries before it that are not applied. */
-    boolean stored(Unconfirmed.Batch batch, long bytes, Head after) {
-        boolean follows;
-        synchronized (this) {
-            follows = after.position() == head.position() + batch.runs().size(); // no other process wrote in between
-            if (follows) {
-                head = after;
-                tail.addRows(batch.runs().size(), bytes);
-            }
-        }
-        snapshotIfDue(); // first, since closing waits only for the snapshots that are due by the last confirmation
-        unconfirmed.confirm(batch);
-        account();
-        return follows;
-    }
-
-    private void snapshotIfDue() {
-        boolean isDue;
-        synchronized (this) {
-            isDue = tail.takeDue();
-        }
-        if (isDue) {
-            wiring.snapshotIsDue(name);
-        }
-    }
-
-    public synchronized long tail() {
-        return tail.weight();
-    }
-
-    /** Records a snapshot that was begun when the tail of the log had some weight. */
-    public void snapshotMade(long tailBefore, long bytes) {
-        synchronized (this) {
-            tail.replaced(tailBefore, bytes);
-        }
-        snapshotIfDue();
-    }
-
     private synchronized void account() {
-        resize(heap());
+        resize(footprint.heap(unconfirmed.bytes()));
     }
 
-    /** Returns an upper bound for its heap, which is measured first if it has grown much. */
-    public long heapBytes() {
-        measureIfGrown();
-        return heap();
+    public String name() {
+        return name;
+    }
+
+    public Replica replica() {
+        return replica;
+    }
+
+    /** Returns a head of the log whose entries the replica has. */
+    public Head head() {
+        return head;
+    }
+
+    public Generation generation() {
+        return generation;
     }
 
     /** Returns the size of the changes that the store lacks. */
     public long unconfirmedBytes() {
         return unconfirmed.bytes();
-    }
-
-    /** Returns an upper bound for its heap. */
-    public synchronized long heap() {
-        return footprint.heap(unconfirmed.bytes());
-    }
-
-    public Head head() {
-        return head;
-    }
-
-    public int generation() {
-        return head.generation();
     }
 
     /** Whether the log has an entry that the replica refuses. */
@@ -381,8 +542,28 @@ public final class LoadedSpace extends Cached {
         return loss != null && loss.reason() == Reason.DELETED;
     }
 
-    HeldLease lease() {
+    public HeldLease lease() {
         return Objects.requireNonNull(held);
+    }
+
+    /** Returns the lineage of its own events, or 0 if it does not write under the identity of the lease. */
+    public int lineage() {
+        OwnEvents events = own;
+        return events == null ? 0 : events.lineage;
+    }
+
+    /** Whether the calling thread is inside an update or a query of the replica. */
+    boolean isLockedHere() {
+        return wiring.isLockedHere(replica);
+    }
+
+    /** Whether this is the space of a name in a cache. */
+    boolean is(Cache<String, LoadedSpace> otherCache, String space) {
+        return cache == otherCache && name.equals(space);
+    }
+
+    public void setDropping(@Nullable Dropping newDropping) {
+        dropping = newDropping;
     }
 
     /** Ends its writing for good, and fails the futures of unconfirmed changes. Only the first reason counts. */
@@ -395,15 +576,35 @@ public final class LoadedSpace extends Cached {
         synchronized (this) {
             first = lost == null ? wiring.loss(name, drop == null ? reason : drop.reason, replica) : lost;
             lost = first;
+            if (!isClosed) {
+                losses.ended(this);
+            }
         }
         unconfirmed.fail(first);
         return first;
     }
 
+    /** Tells the application if this copy has changes that the store will not get, unless it has been told of them. */
+    void reportLoss() {
+        Dropping drop = dropping;
+        boolean hasLoss = !unconfirmed.isEmpty() || hasLostConfirmedChanges;
+        if (drop == null ? !hasLoss : !drop.isReported || !(hasLoss || drop.hasLoss)) {
+            return;
+        }
+        LostChangesException loss = end(Reason.FENCED);
+        long last = unconfirmed.lastNumber();
+        Runnable call;
+        synchronized (this) {
+            call = last > reportedUpTo ? losses.add(loss) : () -> {};
+            reportedUpTo = Math.max(reportedUpTo, last);
+        }
+        call.run();
+    }
+
     @Override
     public boolean isStale() {
-        HeldLease mine = held;
-        return lost != null || (mine != null && mine.isOver());
+        HeldLease lease = held;
+        return lost != null || (lease != null && lease.isOver());
     }
 
     @Override
@@ -413,7 +614,7 @@ public final class LoadedSpace extends Cached {
 
     @Override
     protected boolean isConfirmed() {
-        return unconfirmed.isConfirmed();
+        return unconfirmed.isEmpty();
     }
 
     @Override
@@ -423,11 +624,12 @@ public final class LoadedSpace extends Cached {
 
     @Override
     protected void close() {
-        boolean hasLoss = (isStale() && !isConfirmed()) || !unconfirmed.isEmpty();
+        unconfirmed.detach();
         replica.close();
-        Dropping drop = dropping;
-        if (drop == null ? hasLoss : drop.isReported && (hasLoss || drop.hasLoss)) {
-            diagnostics.lost(end(Reason.FENCED));
+        reportLoss();
+        synchronized (this) {
+            isClosed = true;
         }
+        losses.closed(this);
     }
 }

@@ -1,20 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.replica.ReadToken;
+import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.LostChangesException;
 import org.crdt4j.spaces.LostChangesException.Reason;
 import org.crdt4j.spaces.SpacesStats;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
@@ -26,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /** The spaces that are in memory, with the writer and the reader that keep them in step with the store. Thread-safe. */
 public final class LoadedSpaces {
 
+    /* A pool may have connections to a standby and to the primary, so another read may be current. */
+    private static final int READ_ATTEMPTS = 5;
+
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
@@ -35,7 +44,9 @@ public final class LoadedSpaces {
     private final Leases leases;
     private final Threads threads;
     private final Diagnostics diagnostics;
+    private final Losses losses;
     private final Wiring wiring;
+    private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     public LoadedSpaces(
@@ -46,10 +57,11 @@ public final class LoadedSpaces {
         this.threads = threads;
         this.diagnostics = diagnostics;
         this.wiring = wiring;
+        losses = new Losses(settings.onLost(), threads.callbacks, diagnostics);
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
                 new Loader());
-        writer = new Writer(settings, leases, cache, diagnostics, wiring, this::refreshSoon);
+        writer = new Writer(settings, leases, cache, diagnostics, this::refreshSoon);
         reader = new Reader(store, cache, writer, threads.readers, diagnostics);
     }
 
@@ -75,7 +87,13 @@ public final class LoadedSpaces {
 
     /** Returns a future that says whether a space has got the changes of a token in time. */
     public CompletableFuture<Boolean> awaitToken(String space, ReadToken token, Duration timeout) {
-        return TokenWait.begin(this, threads.callbacks, space, token, timeout);
+        return TokenWait.begin(this, store, threads.callbacks, space, token, timeout);
+    }
+
+    /** Calls a listener with the name of each space that was loaded again in place of a stale copy. It must not block. */
+    public Subscription onReplaced(Consumer<String> listener) {
+        replacementListeners.add(listener);
+        return () -> replacementListeners.remove(listener);
     }
 
     /** Returns the store, for a call of the application. */
@@ -126,13 +144,27 @@ public final class LoadedSpaces {
         return !isClosed.getAndSet(true);
     }
 
-    /** Waits until all changes are stored, and refuses further ones. */
-    public void storeAll() {
-        await(allConfirmed()); // while spaces can still be replaced, as after a failover
+    /**
+     * Waits until all changes are stored or dropped, and refuses further ones. A loss in one space does not end the wait for the others.
+     *
+     * @return the first loss, or null
+     */
+    public @Nullable LostChangesException storeAll() {
+        LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
         diagnostics.ignoreFailures(); // background work is refused from now on
         cache.refuseUses();
         cache.values().forEach(LoadedSpaces::expireLast);
-        await(allConfirmed());
+        LostChangesException second = awaitAll();
+        return first == null ? second : first;
+    }
+
+    private @Nullable LostChangesException awaitAll() {
+        try {
+            await(allConfirmed());
+            return null;
+        } catch (LostChangesException loss) {
+            return loss;
+        }
     }
 
     /** Stops the writer, and fails the futures of the changes that are still unconfirmed. */
@@ -141,13 +173,46 @@ public final class LoadedSpaces {
         cache.values().forEach(loaded -> loaded.end(Reason.CLOSED));
     }
 
-    /* The cache refuses uses by now, so the space cannot be held. */
+    /** Unloads all spaces after {@link #stop}, and reports what they have lost, even if a thread still uses them. */
+    public void close() {
+        cache.close();
+        losses.reportAll();
+    }
+
+    /** Waits until the application has handled the losses that were reported. */
+    public void awaitReports() {
+        losses.await(settings.patience());
+    }
+
+    /* The cache refuses uses by now, so the space may be unloaded meanwhile. In any case its next load removes what has expired. */
     private static void expireLast(LoadedSpace loaded) {
         try {
             loaded.expire();
-        } catch (IllegalStateException unloadedMeanwhile) {
-            // Unloading has done the same.
+        } catch (RuntimeException failure) {
+            Diagnostics.LOGGER.log(
+                    Level.DEBUG, "space '" + loaded.name() + "' was closed without its last expiry", failure);
         }
+    }
+
+    /**
+     * Whether a space may take more data from a remote user. Spaces that are in use are not unloaded, so their growth has to stop when they
+     * are well above the budget. A single space may have any size.
+     */
+    public boolean hasRoomFor(LoadedSpace loaded) {
+        if (!isOverfull()) {
+            return true;
+        }
+        long unused = loaded.heapBytes(); // the estimate may be far too high
+        cache.trim();
+        if (!isOverfull()) {
+            return true;
+        }
+        diagnostics.overfull(cache.bytes(), settings.memory());
+        return false;
+    }
+
+    private boolean isOverfull() {
+        return cache.bytes() - settings.memory() > settings.memory() / 2 && cache.size() > 1;
     }
 
     /* Changes that were dropped earlier are reported to onLost only. */
@@ -162,19 +227,45 @@ public final class LoadedSpaces {
 
         @Override
         public LoadedSpace create(String space) {
-            return new LoadedSpace(space, settings, cache, threads, diagnostics, wiring, writer::request);
+            return new LoadedSpace(
+                    space, settings, cache, threads.callbacks, diagnostics, losses, wiring, writer::request);
         }
 
         @Override
         public void load(LoadedSpace loaded, @Nullable LoadedSpace before, Runnable admit) {
             HeldLease held = leases.current(); // first, so that the read has all events of the identity
-            loaded.load(held, new LogRead(store, loaded.name(), 0), before, admit);
+            String space = loaded.name();
+            Store.Head written = held.lastWritten(space);
+            LogRead read = read(held, space, written);
+            /* A device gets new identities with each start, and has no clients that could confuse its generations. */
+            Generation generation = settings.isClient()
+                    ? new Generation(read.head.generation(), 0)
+                    : Generation.of(store, space, read.head);
+            loaded.load(held, read, generation, written != null || settings.isClient(), before, admit);
+            wiring.loaded(loaded);
             diagnostics.loads.increment();
+        }
+
+        private LogRead read(HeldLease held, String space, Store.@Nullable Head written) {
+            for (int attempt = 1; ; attempt++) {
+                LogRead read = new LogRead(store, space, 0);
+                if (written == null || !LogRead.hasGoneBack(written, read.head)) {
+                    return read;
+                } else if (attempt == READ_ATTEMPTS) {
+                    writer.verify(held, space, written);
+                    throw new StoreException(
+                            "space '" + space
+                                    + "' was read without changes that the store has confirmed: either the read came from"
+                                    + " a standby, or the database has just been restored. Try again",
+                            null);
+                }
+            }
         }
 
         @Override
         public void replaced(LoadedSpace before, LoadedSpace after) {
             wiring.replaced(after.name(), before.replica(), after.replica());
+            replacementListeners.forEach(listener -> listener.accept(after.name()));
         }
 
         @Override

@@ -43,9 +43,10 @@ public final class Reader {
     /** Takes the hint that a space has a new commit. A load that is under way may have missed it. */
     public void hint(String space, long tag, long author) {
         LoadedSpace loaded = cache.peek(space);
-        if (loaded == null
-                || loaded.isStale()
-                || (loaded.head().tag() != tag && loaded.lease().lease.identity() != author)) {
+        if (loaded == null || loaded.isStale()) {
+            request(space);
+        } else if (loaded.head().tag() != tag && loaded.lease().lease.identity() != author) {
+            loaded.hinted();
             request(space);
         }
     }
@@ -90,29 +91,21 @@ public final class Reader {
         }
     }
 
-    /* returns false if the loaded has to be replaced */
+    /* Returns false if the space has to be replaced. */
     private boolean refresh(LoadedSpace loaded) {
+        int hints = loaded.hints();
         Head known = loaded.head();
-        LogRead reading = new LogRead(store, loaded.name(), known.position());
+        LogRead read = new LogRead(store, loaded.name(), known.position());
         if (loaded.isStale()) {
             return false;
-        } else if (hasGoneBack(known, reading.head)) {
-            writer.distrust(loaded.lease());
-        } else if (reading.head.generation() != known.generation()) {
+        } else if (LogRead.hasGoneBack(known, read.head)) {
+            writer.verify(loaded.lease(), loaded.name(), known);
+        } else if (read.head.generation() != known.generation()) {
             loaded.end(Reason.DELETED);
-            return false;
         } else {
-            loaded.take(reading);
-            loaded.settle();
+            loaded.take(read, hints);
+            loaded.measureIfDue();
         }
-        return true;
-    }
-
-    private static boolean hasGoneBack(Head known, Head now) {
-        if (now.generation() != known.generation()) {
-            return now.generation() < known.generation();
-        }
-        return now.position() < known.position()
-                || (now.position() == known.position() && known.tag() != 0 && now.tag() != known.tag());
+        return !loaded.isStale();
     }
 }

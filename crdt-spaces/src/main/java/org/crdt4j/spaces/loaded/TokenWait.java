@@ -7,11 +7,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.crdt4j.replica.ReadToken;
 import org.crdt4j.replica.Subscription;
+import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
 
 /** A wait for a token. It keeps the space loaded, and goes on if its replica is replaced. Thread-safe. */
 final class TokenWait {
 
     private final LoadedSpaces spaces;
+    private final Store store;
     private final Executor callbacks;
     private final String space;
     private final ReadToken token;
@@ -19,8 +23,10 @@ final class TokenWait {
     private final long start = System.nanoTime();
     private final CompletableFuture<Boolean> seen = new CompletableFuture<>();
 
-    private TokenWait(LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
+    private TokenWait(
+            LoadedSpaces spaces, Store store, Executor callbacks, String space, ReadToken token, Duration timeout) {
         this.spaces = spaces;
+        this.store = store;
         this.callbacks = callbacks;
         this.space = space;
         this.token = token;
@@ -28,9 +34,9 @@ final class TokenWait {
     }
 
     static CompletableFuture<Boolean> begin(
-            LoadedSpaces spaces, Executor callbacks, String space, ReadToken token, Duration timeout) {
+            LoadedSpaces spaces, Store store, Executor callbacks, String space, ReadToken token, Duration timeout) {
         Subscription pin = spaces.cache.pin(space);
-        TokenWait wait = new TokenWait(spaces, callbacks, space, token, timeout);
+        TokenWait wait = new TokenWait(spaces, store, callbacks, space, token, timeout);
         var unused = wait.seen.whenComplete((result, failure) -> pin.close());
         wait.ask();
         return wait.seen;
@@ -47,17 +53,33 @@ final class TokenWait {
     private boolean ask(LoadedSpace loaded) {
         Duration left = Duration.ofNanos(nanos - (System.nanoTime() - start));
         CompletableFuture<Boolean> here = loaded.replica().awaitAsync(token, left);
-        if (!here.isDone()) {
-            spaces.reader.request(space); // the next poll may be a second away
+        int lineage = loaded.lineage();
+        if (here.isDone() && !here.isCompletedExceptionally()) {
+            end(here.join(), lineage);
+            return true;
         }
+        spaces.reader.request(space); // the next poll may be a second away
         var unusedCancel = seen.whenComplete((result, failure) -> here.cancel(false));
-        var unused = here.whenComplete((result, failure) -> {
-            if (failure == null) {
-                seen.complete(result);
-            } else if (!seen.isDone()) { // the replica was closed
-                callbacks.execute(this::ask);
-            }
-        });
+        var unused = here.whenCompleteAsync(
+                (isCovered, failure) -> {
+                    if (failure == null) {
+                        end(isCovered, lineage);
+                    } else if (!seen.isDone()) { // the replica was closed
+                        ask();
+                    }
+                },
+                callbacks);
         return true;
+    }
+
+    /* The replica has events with the numbers of the token, but they may be those of a later holder of the identity. */
+    private void end(boolean isCovered, int lineage) {
+        try {
+            seen.complete(isCovered && !Takeovers.isLost(store, space, token, lineage));
+        } catch (StoreException unreachable) {
+            seen.complete(false);
+        } catch (RuntimeException failure) {
+            seen.completeExceptionally(failure);
+        }
     }
 }

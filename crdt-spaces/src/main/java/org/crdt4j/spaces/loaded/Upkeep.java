@@ -80,7 +80,7 @@ public final class Upkeep {
         }
     }
 
-    /* lets a replica do what a node would have it do */
+    /* In a cluster, the node triggers this work of a replica. */
     private void maintain(String space, boolean isThorough) {
         LoadedSpace loaded = cache.acquireIfLoaded(space);
         if (loaded == null) {
@@ -91,9 +91,9 @@ public final class Upkeep {
             if (isThorough) {
                 byte[] unused = loaded.replica().digest();
                 loaded.replica().trim();
-                loaded.measureIfGrown();
+                long unusedBytes = loaded.heapBytes();
             }
-            loaded.settle();
+            loaded.measureIfDue();
         } finally {
             cache.releaseUnused(loaded);
         }

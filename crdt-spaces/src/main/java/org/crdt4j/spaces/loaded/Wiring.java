@@ -20,7 +20,10 @@ public interface Wiring {
     /** Returns the marks that are to be stored in the same commit as the changes of a space. */
     Map<String, byte[]> marks(String space, int generation);
 
-    /** Reports that this process has changed a space. */
+    /** Reports that a space was loaded, before any other thread can use it. Unlike the other methods, this one may use the store. */
+    void loaded(LoadedSpace space);
+
+    /** Reports that this process has changed a space. It is called under the lock of the replica. */
     void edited(String space);
 
     /** Reports that the log of a space is long enough for a snapshot. */

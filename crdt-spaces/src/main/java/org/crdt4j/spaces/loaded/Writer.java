@@ -2,8 +2,9 @@
 package org.crdt4j.spaces.loaded;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,12 @@ import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
 import org.crdt4j.spaces.log.Entries;
+import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,20 +39,37 @@ public final class Writer implements Runnable {
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Flight(LoadedSpace loaded, Unconfirmed.Batch batch, long bytes) {}
+    private record Packed(LoadedSpace loaded, Unconfirmed.Batch batch, long bytes) {}
+
+    private record Doubt(HeldLease held, String space, Store.Head known) {}
+
+    /** One commit. An element without changes only asks for the head of its space. */
+    private static final class Commit {
+        final Map<String, Store.Append> appends = new LinkedHashMap<>();
+        final List<Packed> packed = new ArrayList<>();
+        final List<LoadedSpace> asking = new ArrayList<>(0);
+
+        void askForHead(String space, int generation) {
+            appends.put(space, new Store.Append(space, generation, List.of()));
+        }
+    }
 
     private final String processName;
     private final Leases leases;
     private final Cache<String, LoadedSpace> cache;
     private final Diagnostics diagnostics;
-    private final Wiring wiring;
     private final Consumer<String> refresh;
     private final long renewalNanos;
 
-    /* guarded by this */
+    /* No other lock is taken under the monitor. */
+    @GuardedBy("this")
     private final Set<LoadedSpace> due = new LinkedHashSet<>();
+
+    @GuardedBy("this")
+    private final Map<String, Doubt> doubts = new HashMap<>();
+
+    @GuardedBy("this")
     private boolean isClosed;
-    private @Nullable HeldLease suspect;
 
     /* After a failure, commits begin with one space again, so that one which the store refuses does not hold up the others. */
     private int spacesAtOnce = MAX_SPACES;
@@ -62,13 +82,11 @@ public final class Writer implements Runnable {
             Leases leases,
             Cache<String, LoadedSpace> cache,
             Diagnostics diagnostics,
-            Wiring wiring,
             Consumer<String> refresh) {
         processName = settings.name();
         this.leases = leases;
         this.cache = cache;
         this.diagnostics = diagnostics;
-        this.wiring = wiring;
         this.refresh = refresh;
         renewalNanos = settings.lease().toNanos() / 4;
         renewAt = System.nanoTime() + renewalNanos;
@@ -80,9 +98,12 @@ public final class Writer implements Runnable {
         }
     }
 
-    /** Gives up a lease under which a log has gone back. It is renewed first, so that the store notices a restore. */
-    synchronized void distrust(HeldLease held) {
-        suspect = held;
+    /**
+     * Finds out whether a log still has a head that a later read lacked. If it has, that read has only lagged. Otherwise the store was restored
+     * without noticing it, and the lease is given up.
+     */
+    synchronized void verify(HeldLease held, String space, Store.Head known) {
+        doubts.put(space, new Doubt(held, space, known));
         notifyAll();
     }
 
@@ -121,7 +142,7 @@ public final class Writer implements Runnable {
     }
 
     public synchronized boolean hasWork() {
-        return !due.isEmpty() || suspect != null;
+        return !due.isEmpty() || !doubts.isEmpty();
     }
 
     private synchronized boolean awaitWork() {
@@ -139,6 +160,7 @@ public final class Writer implements Runnable {
         }
     }
 
+    @GuardedBy("this")
     private void waitUntil(long time) {
         try {
             TimeUnit.NANOSECONDS.timedWait(this, time - System.nanoTime());
@@ -161,29 +183,20 @@ public final class Writer implements Runnable {
 
     private void write(List<LoadedSpace> taken) {
         HeldLease held = leases.current();
-        List<Flight> flights = new ArrayList<>(taken.size());
-        List<Store.Append> appends = new ArrayList<>(taken.size());
-        Set<String> names = new HashSet<>();
-        for (LoadedSpace loaded : taken) {
-            Unconfirmed.Batch batch = loaded.unconfirmed.batch();
-            if (loaded.lease() != held || loaded.isStale()) {
-                replace(loaded);
-            } else if (batch != null && !names.add(loaded.name())) {
-                request(loaded); // the other one has ended meanwhile
-            } else if (batch != null) {
-                appends.add(pack(loaded, batch, flights));
-            }
-        }
-        HeldLease distrusted = suspect();
-        if (flights.isEmpty() && distrusted == null && renewAt - System.nanoTime() > 0) {
+        Commit commit = new Commit();
+        List<Doubt> open = doubtsUnder(held);
+        open.forEach(doubt -> commit.askForHead(doubt.space, doubt.known.generation()));
+        taken.forEach(loaded -> add(loaded, held, commit));
+        if (commit.appends.isEmpty() && renewAt - System.nanoTime() > 0) {
             return;
         }
         try {
             HeldLease.Moment begun = HeldLease.Moment.now();
-            landed(flights, held.lease.append(appends));
+            Map<String, Store.Head> heads = held.lease.append(List.copyOf(commit.appends.values()));
+            committed(commit, heads);
             held.renewed(begun);
             renewAt = begun.nanos() + renewalNanos;
-            if (distrusted == held) {
+            if (open.stream().anyMatch(doubt -> hasGoneBack(doubt.known, heads.get(doubt.space)))) {
                 fence(held, "the log of a space has gone back");
                 held.lease.release();
             }
@@ -194,10 +207,30 @@ public final class Writer implements Runnable {
             fence(held, String.valueOf(fenced.getMessage()));
             taken.forEach(this::replace); // one that is still being loaded is not in the cache
         }
-        forget(distrusted);
+        forget(open);
     }
 
-    private Store.Append pack(LoadedSpace loaded, Unconfirmed.Batch batch, List<Flight> flights) {
+    private static boolean hasGoneBack(Store.Head known, Store.@Nullable Head now) {
+        return now == null || LogRead.hasGoneBack(known, now);
+    }
+
+    private void add(LoadedSpace loaded, HeldLease held, Commit commit) {
+        Unconfirmed.Batch batch = loaded.unconfirmed.batch();
+        if (loaded.lease() != held || loaded.isStale()) {
+            replace(loaded);
+        } else if (batch == null) {
+            return;
+        } else if (commit.appends.containsKey(loaded.name())) {
+            request(loaded); // a commit can have each space only once
+        } else if (loaded.needsHeadFor(batch)) {
+            commit.askForHead(loaded.name(), loaded.generation().number());
+            commit.asking.add(loaded);
+        } else if (loaded.mayStore(batch)) { // otherwise it asks again when it has been read
+            pack(loaded, batch, commit);
+        }
+    }
+
+    private void pack(LoadedSpace loaded, Unconfirmed.Batch batch, Commit commit) {
         List<Store.Change> changes = new ArrayList<>(1);
         long bytes = 0;
         for (Unconfirmed.Run run : batch.runs()) {
@@ -206,23 +239,38 @@ public final class Writer implements Runnable {
             String author = Objects.requireNonNullElse(run.author(), processName);
             changes.add(new Store.Change(author, Entries.pack(joined)));
         }
-        flights.add(new Flight(loaded, batch, bytes));
-        Map<String, byte[]> marks = wiring.marks(loaded.name(), loaded.generation());
-        return new Store.Append(loaded.name(), loaded.generation(), changes, marks);
+        commit.packed.add(new Packed(loaded, batch, bytes));
+        commit.appends.put(
+                loaded.name(),
+                new Store.Append(loaded.name(), loaded.generation().number(), changes, loaded.beginCommit(batch)));
     }
 
-    private void landed(List<Flight> flights, Map<String, Store.Head> heads) {
-        diagnostics.committed(!flights.isEmpty());
+    private void committed(Commit commit, Map<String, Store.Head> heads) {
+        diagnostics.committed(!commit.packed.isEmpty());
         spacesAtOnce = Math.min(MAX_SPACES, 2 * spacesAtOnce);
-        for (Flight flight : flights) {
-            Store.Head head = heads.get(flight.loaded.name());
+        for (Packed each : commit.packed) {
+            Store.Head head = heads.get(each.loaded.name());
             if (head == null) {
-                flight.loaded.end(Reason.DELETED);
-                replace(flight.loaded);
-            } else if (!flight.loaded.stored(flight.batch, flight.bytes, head)) {
-                refresh.accept(flight.loaded.name());
+                deleted(each.loaded);
+            } else if (!each.loaded.endCommit(each.batch, each.bytes, head)) {
+                refresh.accept(each.loaded.name());
             }
         }
+        for (LoadedSpace loaded : commit.asking) {
+            Store.Head head = heads.get(loaded.name());
+            if (head == null) {
+                deleted(loaded);
+            } else if (loaded.headIs(head)) {
+                request(loaded);
+            } else {
+                refresh.accept(loaded.name());
+            }
+        }
+    }
+
+    private void deleted(LoadedSpace loaded) {
+        loaded.end(Reason.DELETED);
+        replace(loaded);
     }
 
     private void fence(HeldLease held, String reason) {
@@ -242,13 +290,14 @@ public final class Writer implements Runnable {
         refresh.accept(loaded.name());
     }
 
-    private synchronized @Nullable HeldLease suspect() {
-        return suspect;
+    private synchronized List<Doubt> doubtsUnder(HeldLease held) {
+        doubts.values().removeIf(doubt -> doubt.held != held);
+        return List.copyOf(doubts.values());
     }
 
-    private synchronized void forget(@Nullable HeldLease handled) {
-        if (suspect == handled) {
-            suspect = null;
+    private synchronized void forget(List<Doubt> settled) {
+        for (Doubt doubt : settled) {
+            doubts.remove(doubt.space, doubt);
         }
     }
 }

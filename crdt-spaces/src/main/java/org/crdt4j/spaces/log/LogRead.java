@@ -3,8 +3,11 @@ package org.crdt4j.spaces.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.error.CrdtException;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +71,29 @@ public final class LogRead {
                     "space '" + space + "' cannot be read after position " + after + ": " + damaged.getMessage(),
                     damaged);
         }
+    }
+
+    /** Whether a head that was seen earlier is not part of a log with some later head. Then the store was restored, or the later read lags. */
+    public static boolean hasGoneBack(Store.Head earlier, Store.Head later) {
+        if (later.generation() != earlier.generation()) {
+            return later.generation() < earlier.generation();
+        }
+        return later.position() < earlier.position()
+                || (later.position() == earlier.position() && earlier.tag() != 0 && later.tag() != earlier.tag());
+    }
+
+    /** Returns the last event of an origin in the entries, or 0. The replica only lends its codec. */
+    public long lastEventOf(ReplicaId origin, Replica replica) {
+        ReplicaLog log = ReplicaLog.of(replica);
+        long last = 0;
+        for (Part part : parts) {
+            try {
+                last = Math.max(last, log.lastEventOf(origin, part.messages));
+            } catch (CrdtException unreadable) {
+                // The replica refuses this entry too.
+            }
+        }
+        return last;
     }
 
     /** Applies all that a replica takes; returns null if that is everything. */

@@ -45,12 +45,12 @@ public sealed interface Frame {
     /**
      * Asks for what the client lacks. {@link State} or {@link Declined} answers it.
      *
-     * @param receipt null if it is that of the last {@link State} on this connection
+     * @param signed null if it is that of the last {@link State} on this connection
      * @param isFresh whether the server has to look into its store first
-     * @param has leads from the version of the receipt to that of the client
+     * @param has leads from the signed version to that of the client
      * @param upload empty, or one part of what the server lacked in its last {@link State}
      */
-    record Sync(String space, @Nullable Receipt receipt, boolean isFresh, VersionDiff has, byte[] upload)
+    record Sync(String space, @Nullable SignedVersion signed, boolean isFresh, VersionDiff has, byte[] upload)
             implements Frame {}
 
     /** The client no longer watches a space. */
@@ -80,9 +80,9 @@ public sealed interface Frame {
     /**
      * What the server has stored.
      *
-     * @param keepsReceipt whether the new receipt includes the client's; otherwise it begins with the empty version
-     * @param version leads from the version of that receipt to that of the server
-     * @param seal of the new receipt
+     * @param keepsSigned whether the new signed version includes the client's; otherwise it begins with the empty version
+     * @param version leads from the signed version to that of the server
+     * @param signature of the new signed version
      * @param totalBytes the size of the changes, which begin in {@code data} and go on in {@link More}
      */
     record State(
@@ -91,9 +91,9 @@ public sealed interface Frame {
             long tag,
             Verdict verdict,
             String reason,
-            boolean keepsReceipt,
+            boolean keepsSigned,
             VersionDiff version,
-            byte[] seal,
+            byte[] signature,
             int totalBytes,
             byte[] data)
             implements Frame {}
@@ -113,14 +113,14 @@ public sealed interface Frame {
     /** The next bytes of the changes of a {@link State}. */
     record More(String space, byte[] data) implements Frame {}
 
-    /** Ends a request without a state, or in the middle of one. The next request has a receipt. */
+    /** Ends a request without a state, or in the middle of one. The next request has a signed version. */
     record Declined(String space, Why why) implements Frame {}
 
     /** Why a request is declined. */
     enum Why {
         /** The user may not read the space. */
         NO_ACCESS,
-        /** The space has a later generation than the receipt. */
+        /** The space has a later generation than the signed version. */
         DELETED,
         /** It has an earlier one. */
         RESTORED,

@@ -27,7 +27,7 @@ public final class Frames {
     private static final int PEER = 74;
 
     private static final int FRESH = 1;
-    private static final int WITH_RECEIPT = 2;
+    private static final int WITH_SIGNED_VERSION = 2;
     private static final int MAX_REASON_BYTES = 4 << 10;
     private static final int MAX_GROUPS = Frame.MAX_NAMES / Frame.GROUP;
 
@@ -55,10 +55,10 @@ public final class Frames {
     }
 
     private static void write(Frame.Sync sync, Output out) {
-        Receipt receipt = sync.receipt();
-        out.text(sync.space()).count((sync.isFresh() ? FRESH : 0) | (receipt == null ? 0 : WITH_RECEIPT));
-        if (receipt != null) {
-            receipt.write(out);
+        SignedVersion signed = sync.signed();
+        out.text(sync.space()).count((sync.isFresh() ? FRESH : 0) | (signed == null ? 0 : WITH_SIGNED_VERSION));
+        if (signed != null) {
+            signed.write(out);
         }
         sync.has().write(out);
         out.raw(sync.upload());
@@ -80,9 +80,9 @@ public final class Frames {
             out.count(CHANGED).text(changed.space());
         } else if (frame instanceof Frame.State state) {
             out.count(STATE).text(state.space()).count(state.generation()).number(state.tag());
-            out.choice(state.verdict()).text(cut(state.reason())).count(state.keepsReceipt() ? 1 : 0);
+            out.choice(state.verdict()).text(cut(state.reason())).count(state.keepsSigned() ? 1 : 0);
             state.version().write(out);
-            out.raw(state.seal()).count(state.totalBytes()).raw(state.data());
+            out.raw(state.signature()).count(state.totalBytes()).raw(state.data());
         } else if (frame instanceof Frame.More more) {
             out.count(MORE).text(more.space()).raw(more.data());
         } else if (frame instanceof Frame.Declined declined) {
@@ -147,9 +147,9 @@ public final class Frames {
 
     private static Frame readSync(Input in) {
         String space = in.name();
-        int flags = in.count(FRESH | WITH_RECEIPT);
-        Receipt receipt = (flags & WITH_RECEIPT) == 0 ? null : Receipt.read(in);
-        return new Frame.Sync(space, receipt, (flags & FRESH) != 0, VersionDiff.read(in), in.rest());
+        int flags = in.count(FRESH | WITH_SIGNED_VERSION);
+        SignedVersion signed = (flags & WITH_SIGNED_VERSION) == 0 ? null : SignedVersion.read(in);
+        return new Frame.Sync(space, signed, (flags & FRESH) != 0, VersionDiff.read(in), in.rest());
     }
 
     private static Frame readTags(Input in) {
@@ -169,7 +169,7 @@ public final class Frames {
                 in.text(MAX_REASON_BYTES),
                 in.count(1) == 1,
                 VersionDiff.read(in),
-                in.raw(Receipt.SEAL_BYTES),
+                in.raw(SignedVersion.SIGNATURE_BYTES),
                 in.count(Integer.MAX_VALUE),
                 in.rest());
     }

@@ -33,8 +33,8 @@ public final class Secrets {
         return secret;
     }
 
-    /** Returns the key with which the servers of a store seal receipts. */
-    public static byte[] receiptKey(Store store) {
+    /** Returns the key with which the servers of a store sign versions. */
+    public static byte[] signingKey(Store store) {
         return of(store, "receipts", 32);
     }
 

@@ -14,6 +14,7 @@ import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicatedBoundedCounter;
 import org.crdt4j.spaces.lease.HeldLease;
 import org.crdt4j.spaces.lease.Leases;
+import org.crdt4j.spaces.lease.Takeovers;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
@@ -26,7 +27,8 @@ import org.crdt4j.spaces.threads.Jobs;
 
 /**
  * Reaches the identities that have the rights of a bounded counter. A running process answers requests only while it has the space loaded, so
- * it gets a signal to load it. An identity that no process holds is leased for one commit, which transfers its rights. Thread-safe.
+ * it gets a signal to load it. An identity whose process has ended is leased for one commit, which transfers its rights. A lease that has
+ * only expired is left alone, since its holder may be cut off with unconfirmed changes. Thread-safe.
  */
 public final class RightsFetcher {
 
@@ -47,6 +49,7 @@ public final class RightsFetcher {
     private final Store store;
     private final Leases leases;
     private final LoadedSpaces spaces;
+    private final StrandedRights stranded;
     private final Diagnostics diagnostics;
     private final Jobs loads;
 
@@ -55,12 +58,14 @@ public final class RightsFetcher {
             Store store,
             Leases leases,
             LoadedSpaces spaces,
+            StrandedRights stranded,
             Executor readers,
             Diagnostics diagnostics) {
         this.settings = settings;
         this.store = store;
         this.leases = leases;
         this.spaces = spaces;
+        this.stranded = stranded;
         this.diagnostics = diagnostics;
         loads = new Jobs(
                 readers,
@@ -102,6 +107,7 @@ public final class RightsFetcher {
     /* empty if all together have too few */
     private Optional<Need> need(String space, String counter, BigInteger wanted) {
         return spaces.use(space, loaded -> {
+            stranded.check(loaded); // a process or a client may have stored lost rights again since the load
             Map<ReplicaId, BigInteger> rights =
                     loaded.replica().boundedCounter(counter).rights();
             BigInteger all = rights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
@@ -109,7 +115,7 @@ public final class RightsFetcher {
                     ? Optional.<Need>empty()
                     : Optional.of(new Need(
                             space,
-                            loaded.generation(),
+                            loaded.generation().number(),
                             counter,
                             loaded.replica().id(),
                             rights));
@@ -125,7 +131,7 @@ public final class RightsFetcher {
                     || need.of(giver).signum() <= 0) {
                 continue;
             }
-            Optional<Store.Lease> idle = store.lease(leased, settings.lease());
+            Optional<Store.Lease> idle = store.leaseIfEnded(leased, settings.lease());
             if (idle.isPresent()) {
                 lacking = lacking.subtract(transfer(idle.get(), giver, need, lacking));
             } else {
@@ -145,10 +151,15 @@ public final class RightsFetcher {
     /* returns how many rights were transferred */
     private BigInteger transfer(Store.Lease lease, ReplicaId giver, Need need, BigInteger lacking) {
         try (Replica copy = settings.replica(need.space).open()) {
+            /* A read may lag, so it has to reach the head that a commit under the lease has seen. */
+            Store.Head head = lease.append(List.of(new Store.Append(need.space, need.generation, List.of())))
+                    .get(need.space);
             LogRead whole = new LogRead(store, need.space, 0);
             List<byte[]> events = new ArrayList<>();
             copy.onPush(events::add);
-            if (whole.head.generation() != need.generation
+            if (head == null
+                    || LogRead.hasGoneBack(head, whole.head)
+                    || whole.head.generation() != need.generation
                     || whole.applyTo(copy) != null
                     || !copy.succession()
                             .resume(giver, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE))) {
@@ -159,9 +170,11 @@ public final class RightsFetcher {
             if (given.signum() <= 0) {
                 return BigInteger.ZERO;
             }
+            long lastEvent = copy.version().get(giver);
             counter.transfer(given.longValueExact(), need.taker);
             Store.Change change = new Store.Change(settings.name(), Entries.pack(events));
-            lease.append(List.of(new Store.Append(need.space, need.generation, List.of(change))));
+            Map<String, byte[]> marks = Takeovers.mark(giver, lastEvent, HeldLease.newLineage());
+            lease.append(List.of(new Store.Append(need.space, need.generation, List.of(change), marks)));
             return given;
         } catch (FencedException taken) {
             return BigInteger.ZERO;

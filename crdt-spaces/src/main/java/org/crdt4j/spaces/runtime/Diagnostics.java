@@ -4,14 +4,11 @@ package org.crdt4j.spaces.runtime;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
-import org.crdt4j.spaces.LostChangesException;
 import org.jspecify.annotations.Nullable;
 
-/** Counts and logs what happens to open spaces, and tells the application of lost changes. Thread-safe. */
+/** Counts and logs what happens to open spaces. Thread-safe. */
 public final class Diagnostics {
 
     public static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
@@ -23,20 +20,14 @@ public final class Diagnostics {
     public final LongAdder losses = new LongAdder();
     public final AtomicLong failures = new AtomicLong();
     private final AtomicLong refusals = new AtomicLong();
+    private final AtomicLong overfills = new AtomicLong();
     private final AtomicLong failuresInARow = new AtomicLong();
-    private final Consumer<? super LostChangesException> onLost;
-    private final Executor callbacks;
 
     /* why the last commit or renewal failed */
     private volatile @Nullable Throwable writeFailure;
     private volatile long lastCommitNanos = System.nanoTime();
     private volatile boolean isClosing;
     private volatile boolean isClosed;
-
-    public Diagnostics(Consumer<? super LostChangesException> onLost, Executor callbacks) {
-        this.onLost = onLost;
-        this.callbacks = callbacks;
-    }
 
     public void committed(boolean hasChanges) {
         lastCommitNanos = System.nanoTime();
@@ -66,7 +57,7 @@ public final class Diagnostics {
         return !isClosed && writeFailure == null && System.nanoTime() - lastCommitNanos < lease.toNanos() / 2;
     }
 
-    /** Logs ever more rarely. */
+    /** Counts a failure, and logs the first, second, fourth and so on of a series. */
     public void failed(String problem, Throwable failure) {
         if (!isClosing) {
             failures.incrementAndGet();
@@ -88,27 +79,20 @@ public final class Diagnostics {
         }
     }
 
+    public void overfull(long bytes, long budget) {
+        if (Long.bitCount(overfills.incrementAndGet()) == 1) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the spaces in use take {0} bytes, and memory(...) allows {1}: clients and editors cannot add to them now",
+                    bytes,
+                    budget);
+        }
+    }
+
     public void fenced(String reason) {
         fences.increment();
         if (!isClosed) {
             LOGGER.log(Level.WARNING, "this process continues under another identity: {0}", reason);
-        }
-    }
-
-    /** After closing, the caller's thread tells the application, since the process may be about to end. */
-    public void lost(LostChangesException loss) {
-        losses.increment();
-        Runnable call = () -> {
-            try {
-                onLost.accept(loss);
-            } catch (RuntimeException failure) {
-                LOGGER.log(Level.ERROR, "onLost has failed for: " + loss.getMessage(), failure);
-            }
-        };
-        if (isClosed) {
-            call.run();
-        } else {
-            callbacks.execute(call);
         }
     }
 

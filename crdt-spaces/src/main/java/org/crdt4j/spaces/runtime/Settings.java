@@ -24,6 +24,7 @@ public record Settings(
         Duration poll,
         Duration patience,
         Consumer<? super LostChangesException> onLost,
+        boolean reclaimsRights,
         @Nullable Duration history,
         Codec codec,
         List<Consumer<ReplicaBuilder>> configurations) {

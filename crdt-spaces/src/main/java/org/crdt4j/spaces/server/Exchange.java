@@ -14,12 +14,14 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.sync.Access;
+import org.jspecify.annotations.Nullable;
 
 /** One request for a space: it takes the upload, and then makes the reply. The queue of the session owns it. */
 final class Exchange {
@@ -58,6 +60,9 @@ final class Exchange {
     private Frame.Verdict verdict = Frame.Verdict.WRITABLE;
     private String reason = "";
 
+    /* what the reply must cover for the client to conclude that its upload is stored; null if the upload was not taken */
+    private @Nullable VersionVector afterUpload = VersionVector.empty();
+
     Exchange(Hub hub, Watch watch) {
         this.hub = hub;
         this.watch = watch;
@@ -67,9 +72,9 @@ final class Exchange {
 
     /** Takes a request, and returns a future that completes when its upload is stored. */
     CompletableFuture<Void> take(Frame.Sync sync) {
-        Receipt receipt = sync.receipt() == null ? watch.receipt : sync.receipt();
-        boolean isFirst = sync.receipt() != null;
-        if (receipt == null || (isFirst && sync.upload().length > 0)) {
+        SignedVersion signed = sync.signed() == null ? watch.signed : sync.signed();
+        boolean isFirst = sync.signed() != null;
+        if (signed == null || (isFirst && sync.upload().length > 0)) {
             throw new Violation("a request builds on an answer that was not given");
         } else if (!session.isLoggedIn()) {
             throw new Decline(Frame.Why.LATER);
@@ -78,48 +83,65 @@ final class Exchange {
         if (watch.access == Access.NONE) {
             throw new Decline(Frame.Why.NO_ACCESS);
         } else if (isFirst) {
-            watch.forgetReceipt();
-            watch.receipt = hub.seals.isGenuine(space, receipt) ? receipt : null;
+            watch.forgetSigned();
+            watch.generation = hub.signer.generationOf(space, signed);
+            watch.signed = watch.generation == null ? null : signed;
         }
-        generation = receipt.generation();
+        generation = signed.generation();
         verdict = watch.access == Access.WRITE ? Frame.Verdict.WRITABLE : Frame.Verdict.READ_ONLY;
         if (isFirst || sync.isFresh()) {
             Long unused = watch.takeHint();
             hub.spaces.refresh(space, null);
         }
         return hub.spaces.use(space, loaded -> {
-            checkGeneration(loaded.head());
+            checkGeneration(loaded);
             boolean uploads = sync.upload().length > 0 && verdict == Frame.Verdict.WRITABLE;
             if (uploads) {
-                accept(loaded, sync.upload(), receipt.version());
+                accept(loaded, sync.upload(), signed.version());
             }
-            has = sync.has().applyTo(receipt.version()).meet(loaded.replica().version());
+            has = sync.has().applyTo(signed.version()).meet(loaded.replica().version());
             return uploads ? loaded.confirmation() : CompletableFuture.completedFuture(null);
         });
     }
 
-    private void checkGeneration(Store.Head head) {
-        if (generation >= 0 && generation != head.generation()) {
-            throw new Decline(generation < head.generation() ? Frame.Why.DELETED : Frame.Why.RESTORED);
+    /* After a restore, two generations may have the same number. If the signature has no tag, missing events may belong to either. */
+    private void checkGeneration(LoadedSpace loaded) {
+        Generation present = loaded.generation();
+        Generation known = watch.generation;
+        SignedVersion signed = watch.signed;
+        if (generation >= 0 && generation != present.number()) {
+            throw new Decline(generation < present.number() ? Frame.Why.DELETED : Frame.Why.RESTORED);
+        } else if (known == null || signed == null) {
+            return;
+        } else if (!known.isSameAs(present)) {
+            throw new Decline(Frame.Why.DELETED);
+        } else if (known.tag() == 0
+                && present.tag() != 0
+                && !loaded.replica().version().covers(signed.version())) {
+            throw new Decline(Frame.Why.RESTORED);
         }
     }
 
     private void accept(LoadedSpace loaded, byte[] upload, VersionVector vouched) {
         VersionVector version = loaded.replica().version();
         if (!version.covers(Objects.requireNonNull(watch.reported))) {
-            return; // the store has gone back; the client learns that from the reply, and sends more
+            afterUpload = null; // the store has lost what the upload builds on
+            return;
         } else if (loaded.unconfirmedBytes() > MAX_UNCONFIRMED_BYTES) {
             throw new Decline(Frame.Why.LATER);
         } else if (loaded.heapBytes() > hub.rules.maxSpaceBytes()) {
             verdict = Frame.Verdict.REFUSED;
             reason = "the space takes more than the " + hub.rules.maxSpaceBytes() + " bytes that the server allows";
             return;
+        } else if (!hub.spaces.hasRoomFor(loaded)) {
+            throw new Decline(Frame.Why.LATER);
         }
         try {
             VersionVector reach = watch.lost.isEmpty()
                     ? VersionVector.empty()
                     : ReplicaLog.of(loaded.replica()).lastEventsIn(List.of(upload));
             loaded.accept(session.user().name(), upload, writers(version, vouched, reach));
+            afterUpload = loaded.replica().version();
         } catch (CrdtException | IllegalArgumentException refusal) {
             boolean isEarly = refusal instanceof LimitExceededException limit && limit.isAboutClocks();
             verdict = isEarly ? Frame.Verdict.TOO_EARLY : Frame.Verdict.REFUSED;
@@ -130,7 +152,7 @@ final class Exchange {
         }
     }
 
-    /* A client writes under its own identities. Of others, it may bring back what the server has had and lost, and no more. */
+    /* A client writes under its own identities. Under others, it may only upload events that a server has signed and then lost. */
     private Predicate<ReplicaId> writers(VersionVector version, VersionVector vouched, VersionVector reach) {
         Set<ReplicaId> added = new HashSet<>();
         return origin -> {
@@ -152,44 +174,55 @@ final class Exchange {
             hub.spaces.refresh(space, hint);
         }
         return hub.spaces.use(space, loaded -> {
-            Store.Head head = loaded.head(); // first, so that the client has all that the tag stands for
-            checkGeneration(head);
-            ReplicaLog.Download download = ReplicaLog.of(loaded.replica()).download(has);
+            checkGeneration(loaded);
+            LoadedSpace.AtHead<ReplicaLog.Download> content =
+                    loaded.atHead(replica -> ReplicaLog.of(replica).download(has));
+            ReplicaLog.Download download = content.result();
+            Store.Head head = content.head();
             VersionVector version = download.version();
+            checkUpload(version);
             if (!version.isEmpty()) {
                 hub.spaces.expectLateChanges(loaded);
             }
-            boolean keepsReceipt = watch.receipt != null;
-            VersionVector before = watch.receipt == null ? VersionVector.empty() : watch.receipt.version();
-            Receipt receipt = hub.seals.receipt(space, head.generation(), before.join(version));
-            remember(receipt, version, head);
+            boolean keepsSigned = watch.signed != null;
+            VersionVector before = watch.signed == null ? VersionVector.empty() : watch.signed.version();
+            SignedVersion signed = hub.signer.sign(space, loaded.generation(), before.join(version));
+            watch.generation = loaded.generation();
+            remember(signed, version, head);
             byte[] changes = Frames.pack(download.messages());
             CompletableFuture<Void> stored = loaded.confirmation();
-            /* A client that has more than its tag stands for would not notice a restore to that very head. */
-            boolean isExact = stored.isDone() && loaded.head().equals(head);
+            /* The tag is sent only if the reply matches that commit. A client that has more would not notice a restore to it. */
             Frame.State state = new Frame.State(
                     space,
                     head.generation(),
-                    isExact ? head.tag() : Frame.NO_TAG,
+                    content.isExact() ? head.tag() : Frame.NO_TAG,
                     verdict,
                     reason,
-                    keepsReceipt,
+                    keepsSigned,
                     VersionDiff.between(before, version),
-                    receipt.seal(),
+                    signed.signature(),
                     changes.length,
                     Arrays.copyOf(changes, Math.min(changes.length, firstBytes)));
             return new Reply(state, changes, stored);
         });
     }
 
-    private void remember(Receipt receipt, VersionVector version, Store.Head head) {
-        watch.receipt = receipt;
+    /* A client takes a reply for the confirmation of its upload, unless the version has gone back. So a lost upload gets no such reply. */
+    private void checkUpload(VersionVector version) {
+        boolean isStored = afterUpload != null && version.covers(afterUpload);
+        if (!isStored && version.covers(Objects.requireNonNull(watch.reported))) {
+            throw new Decline(Frame.Why.LATER);
+        }
+    }
+
+    private void remember(SignedVersion signed, VersionVector version, Store.Head head) {
+        watch.signed = signed;
         watch.reported = version;
         watch.tag = head.tag();
-        if (!version.covers(receipt.version())) {
+        if (!version.covers(signed.version())) {
             watch.lost = new HashSet<>(watch.lost);
             watch.lost.addAll(
-                    VersionDiff.between(receipt.version(), version).entries().keySet());
+                    VersionDiff.between(signed.version(), version).entries().keySet());
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -42,7 +43,7 @@ public final class Hub implements SocketEndpoint {
 
     final SpaceHost spaces;
     final Rules rules;
-    final Seals seals;
+    final VersionSigner signer;
     final Rooms rooms = new Rooms(this);
 
     /** The size of the answers that wait in all outboxes. */
@@ -56,6 +57,7 @@ public final class Hub implements SocketEndpoint {
     private final Map<String, Integer> connectionsByUser = new ConcurrentHashMap<>();
     private final Map<String, Set<Watch>> watchers = new ConcurrentHashMap<>();
     private final Store.Subscription news;
+    private final Subscription replacements;
     private final AtomicLong ticks = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean isClosed;
@@ -69,9 +71,11 @@ public final class Hub implements SocketEndpoint {
     public Hub(SpaceHost spaces, Rules rules) {
         this.spaces = spaces;
         this.rules = rules;
-        seals = new Seals(spaces.store());
+        signer = new VersionSigner(spaces.store());
         pollSoon = SerialQueue.on(spaces.threads().connections).coalescing(this::poll);
         news = spaces.store().listen(new News());
+        /* Until a restore is noticed, a copy may have been served with a tag of the restored log and the content of the lost one. */
+        replacements = spaces.onReplaced(space -> hint(space, Frame.NO_TAG));
     }
 
     @Override
@@ -200,6 +204,7 @@ public final class Hub implements SocketEndpoint {
         isClosed = true;
         sessions.forEach(session -> session.end(Session.GOING_AWAY, "the server is closing"));
         news.close();
+        replacements.close();
     }
 
     private final class News implements Store.Listener {

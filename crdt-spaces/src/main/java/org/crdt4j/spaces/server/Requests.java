@@ -116,7 +116,7 @@ final class Requests {
     }
 
     private void decline(Watch watch, Frame.Why why) {
-        watch.forgetReceipt();
+        watch.forgetSigned();
         watch.isTold = why != Frame.Why.NO_ACCESS;
         if (why == Frame.Why.NO_ACCESS) {
             watch.access = Access.NONE;

@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.spaces.log.Generation;
 import org.crdt4j.spaces.protocol.Frame;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.sync.Access;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +29,15 @@ final class Watch {
     /** Whether a SYNC has come whose answer is not completely sent yet. */
     boolean isAsking;
 
-    /** The genuine receipt that the client has; null if it must show one. */
+    /** The genuine signed version that the client has; null if it must show one. */
     @Nullable
-    Receipt receipt;
+    SignedVersion signed;
 
-    /** The version in the last answer; null if there was none since the client has shown its receipt. */
+    /** The generation for which that version was signed. */
+    @Nullable
+    Generation generation;
+
+    /** The version in the last answer; null if there was none since the client has shown its signed version. */
     @Nullable
     VersionVector reported;
 
@@ -42,7 +47,10 @@ final class Watch {
     @Nullable
     Visitor visitor;
 
-    private final AtomicReference<@Nullable Long> hinted = new AtomicReference<>();
+    /* Hints may come in any order. After several, the last one may have the client's tag although another commit is later. */
+    private record Hint(long tag, boolean followsNews) {}
+
+    private final AtomicReference<@Nullable Hint> hinted = new AtomicReference<>();
     private volatile boolean isAccessInDoubt;
 
     Watch(Session session, String space) {
@@ -55,12 +63,14 @@ final class Watch {
         return 400 + 2L * space.length();
     }
 
-    /** Takes the tag that the space has in the store. Thread-safe. */
-    void hint(long latest) {
-        if (hinted.getAndSet(latest) == null && latest == tag) {
-            return;
-        }
-        if (latest != tag) {
+    /** Takes the tag of a commit. Thread-safe. */
+    void hint(long committed) {
+        Hint last = hinted.updateAndGet(before -> {
+            boolean followsNews =
+                    before != null && (before.followsNews || (before.tag != committed && before.tag != tag));
+            return new Hint(committed, followsNews);
+        });
+        if (isNews(last)) {
             session.wake(this);
         }
     }
@@ -68,12 +78,16 @@ final class Watch {
     /** Returns the tag of the last hint since the previous call, if any. */
     @Nullable
     Long takeHint() {
-        return hinted.getAndSet(null);
+        Hint last = hinted.getAndSet(null);
+        return last == null ? null : last.tag;
     }
 
     boolean hasNews() {
-        Long latest = hinted.get();
-        return access != Access.NONE && latest != null && latest != tag;
+        return access != Access.NONE && isNews(hinted.get());
+    }
+
+    private boolean isNews(@Nullable Hint hint) {
+        return hint != null && (hint.followsNews || hint.tag != tag);
     }
 
     /** Thread-safe. */
@@ -90,8 +104,9 @@ final class Watch {
         return wasInDoubt;
     }
 
-    void forgetReceipt() {
-        receipt = null;
+    void forgetSigned() {
+        signed = null;
+        generation = null;
         reported = null;
         lost = Set.of();
     }

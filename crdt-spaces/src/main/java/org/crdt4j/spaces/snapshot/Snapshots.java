@@ -7,6 +7,7 @@ import org.crdt4j.crdt.Stability;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
+import org.crdt4j.spaces.lease.Takeovers;
 import org.crdt4j.spaces.loaded.LoadedSpace;
 import org.crdt4j.spaces.loaded.LoadedSpaces;
 import org.crdt4j.spaces.log.Entries;
@@ -65,6 +66,7 @@ public final class Snapshots {
                 }
             });
             if (archive.snapshot(store, space, whole.head, Entries.pack(state))) {
+                Takeovers.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();
             }
             bytes = Replay.size(state);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store in the heap, for tests. Several {@code Spaces} may share one, as processes share a database, and closing it keeps its content.
- * Listeners are called on the thread that writes.
+ * Listeners are called on the thread that writes, after its commit, so two commits may be reported in either order.
  */
 public final class MemoryStore implements Store {
     private final InstantSource clock;
@@ -31,9 +31,6 @@ public final class MemoryStore implements Store {
     private final Map<String, Long> feedPositions = new HashMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private long feedEnd;
-
-    /* Held from a commit to the end of its hints. They arrive in order, so a test needs no polling. */
-    private final Object hinting = new Object();
 
     /** Creates an empty store. */
     public MemoryStore() {
@@ -61,6 +58,13 @@ public final class MemoryStore implements Store {
         return Optional.ofNullable(pool.get(identity))
                 .filter(MemoryLease::isFree)
                 .map(free -> take(identity, duration));
+    }
+
+    @Override
+    public synchronized Optional<Lease> leaseIfEnded(long identity, Duration duration) {
+        return Optional.ofNullable(pool.get(identity))
+                .filter(last -> last.released)
+                .map(ended -> take(identity, duration));
     }
 
     private Lease take(long identity, Duration duration) {
@@ -108,16 +112,14 @@ public final class MemoryStore implements Store {
 
     @Override
     public Head delete(String space) {
-        synchronized (hinting) {
-            Head head;
-            synchronized (this) {
-                head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
-                logs.put(space, new MemoryLog(head));
-                report(space, head);
-            }
-            listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
-            return head;
+        Head head;
+        synchronized (this) {
+            head = new Head(log(space).head().generation() + 1, 0, random.nextLong());
+            logs.put(space, new MemoryLog(head));
+            report(space, head);
         }
+        listeners.forEach(listener -> listener.changed(space, head.tag(), 0));
+        return head;
     }
 
     @Override
@@ -242,16 +244,14 @@ public final class MemoryStore implements Store {
             if (batch.stream().map(Append::space).distinct().count() < batch.size()) {
                 throw new IllegalArgumentException("a batch has a space twice");
             }
-            synchronized (hinting) {
-                Map<String, Head> heads = commit(batch);
-                for (Append append : batch) {
-                    Head head = heads.get(append.space());
-                    if (head != null && !append.changes().isEmpty()) {
-                        listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
-                    }
+            Map<String, Head> heads = commit(batch);
+            for (Append append : batch) {
+                Head head = heads.get(append.space());
+                if (head != null && !append.changes().isEmpty()) {
+                    listeners.forEach(listener -> listener.changed(append.space(), head.tag(), identity));
                 }
-                return heads;
             }
+            return heads;
         }
 
         private Map<String, Head> commit(List<Append> batch) throws FencedException {

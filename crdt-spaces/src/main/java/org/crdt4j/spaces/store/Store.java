@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a log of changes, a snapshot and marks for each space. It knows nothing of the types: data is bytes.
  *
  * <p>Every method is thread-safe and atomic, and what it wrote is durable when it returns. Every method may throw {@link StoreException};
- * a write may then have happened or not. Names follow {@link #checkName}, and are ordered by code point. Arrays are not copied: nobody may
+ * a write may then have happened or not. Names follow {@link #checkName}, and are ordered by code point. Arrays are not copied: do not
  * change one that was given to a store or came from it.
  *
  * <p>Applications only choose a store. {@code StoreLaws} in the test kit checks one of your own.
@@ -56,8 +56,16 @@ public interface Store extends AutoCloseable {
      */
     Lease lease(Duration duration);
 
-    /** Takes one identity of the pool if it is free, for example to pass on its rights of a bounded counter. */
+    /** Takes one identity of the pool if it was released or has expired. */
     Optional<Lease> lease(long identity, Duration duration);
+
+    /**
+     * Takes one identity of the pool to pass on its rights of a bounded counter, but only if it was released or its process is known to have
+     * ended. A lease that has only expired stays with its holder. Override the default, which takes that too and so fences the holder.
+     */
+    default Optional<Lease> leaseIfEnded(long identity, Duration duration) {
+        return lease(identity, duration);
+    }
 
     /** Returns all identities of the pool, leased or not. */
     Set<Long> identities();

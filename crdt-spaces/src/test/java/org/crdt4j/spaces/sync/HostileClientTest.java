@@ -34,8 +34,8 @@ import org.crdt4j.spaces.Space;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.protocol.Receipt;
 import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
@@ -86,8 +86,8 @@ final class HostileClientTest {
             return kind.cast(received.remove());
         }
 
-        Frame.State ask(String space, Receipt receipt) {
-            say(new Frame.Sync(space, receipt, false, NOTHING, new byte[0]));
+        Frame.State ask(String space, SignedVersion signed) {
+            say(new Frame.Sync(space, signed, false, NOTHING, new byte[0]));
             return next(Frame.State.class);
         }
 
@@ -142,10 +142,10 @@ final class HostileClientTest {
     void nothingIsServedWithoutAValidToken() {
         devices.expired.add("eve");
         Raw early = new Raw();
-        early.say(new Frame.Sync("list", Receipt.NONE, false, NOTHING, new byte[0]));
+        early.say(new Frame.Sync("list", SignedVersion.NONE, false, NOTHING, new byte[0]));
         Raw wrong = new Raw();
         wrong.say(new Frame.Hello(Frame.VERSION, KEY, "eve"));
-        wrong.say(new Frame.Sync("list", Receipt.NONE, false, NOTHING, new byte[0]));
+        wrong.say(new Frame.Sync("list", SignedVersion.NONE, false, NOTHING, new byte[0]));
         Raw newer = new Raw();
         newer.say(new Frame.Hello(Frame.VERSION + 1, KEY, "ann"));
         Raw silent = new Raw();
@@ -167,7 +167,7 @@ final class HostileClientTest {
         var unused = server.space("list").onChange("", heard::add);
         Raw eve = new Raw().logIn();
         List<ReplicaId> others =
-                new ArrayList<>(versionIn(eve.ask("list", Receipt.NONE)).origins());
+                new ArrayList<>(versionIn(eve.ask("list", SignedVersion.NONE)).origins());
         others.add(ReplicaId.of(7));
         others.add(KEY.identity("another", 1));
 
@@ -187,16 +187,16 @@ final class HostileClientTest {
     void aReceiptCoversNeitherOtherVersionsNorOtherSpaces() {
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "milk")));
         Raw eve = new Raw().logIn();
-        Frame.State state = eve.ask("list", Receipt.NONE);
+        Frame.State state = eve.ask("list", SignedVersion.NONE);
         ReplicaId anns = versionIn(state).origins().get(0);
 
-        assertFalse(eve.ask("list", new Receipt(0, VersionVector.of(anns, 9), state.seal()))
-                .keepsReceipt());
+        assertFalse(eve.ask("list", new SignedVersion(0, VersionVector.of(anns, 9), state.signature()))
+                .keepsSigned());
         assertEquals(
                 Frame.Verdict.REFUSED,
                 eve.upload("list", upload(anns, "a", "b")).verdict());
-        assertFalse(eve.ask("another", new Receipt(0, versionIn(state), state.seal()))
-                .keepsReceipt());
+        assertFalse(eve.ask("another", new SignedVersion(0, versionIn(state), state.signature()))
+                .keepsSigned());
         assertEquals(
                 Frame.Verdict.REFUSED, eve.upload("another", upload(anns, "a")).verdict());
     }
@@ -205,16 +205,16 @@ final class HostileClientTest {
     void afterARestoreAReceiptPermitsNoEventBeyondIt() {
         Store backup = Devices.backup(database);
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "milk")));
-        Frame.State state = new Raw().logIn().ask("list", Receipt.NONE);
+        Frame.State state = new Raw().logIn().ask("list", SignedVersion.NONE);
         ReplicaId anns = versionIn(state).origins().get(0);
 
         Server restored = devices.server(backup);
         Raw eve = new Raw();
         SocketSession session = restored.endpoint().open(Handshake.of("/", Map.of(), null), eve);
         session.receive(Frames.encode(new Frame.Hello(Frame.VERSION, KEY, "eve")));
-        Receipt receipt = new Receipt(0, versionIn(state), state.seal());
-        session.receive(Frames.encode(new Frame.Sync("list", receipt, false, NOTHING, new byte[0])));
-        assertTrue(eve.next(Frame.State.class).keepsReceipt());
+        SignedVersion signed = new SignedVersion(0, versionIn(state), state.signature());
+        session.receive(Frames.encode(new Frame.Sync("list", signed, false, NOTHING, new byte[0])));
+        assertTrue(eve.next(Frame.State.class).keepsSigned());
         session.receive(Frames.encode(new Frame.Sync("list", null, false, NOTHING, upload(anns, "milk", "more"))));
         assertEquals(Frame.Verdict.REFUSED, eve.next(Frame.State.class).verdict());
     }
@@ -224,7 +224,7 @@ final class HostileClientTest {
         done(ann.space("private").sync().confirm(() -> add(ann.space("private"), "secret")));
         devices.access.putAll(Map.of("eve list", Access.READ, "eve private", Access.NONE, "eve absent", Access.NONE));
         Raw eve = new Raw().logIn();
-        eve.ask("list", Receipt.NONE);
+        eve.ask("list", SignedVersion.NONE);
         assertEquals(
                 Frame.Verdict.READ_ONLY,
                 eve.upload("list", upload(KEY.identity("list", 1), "a")).verdict());
@@ -235,11 +235,11 @@ final class HostileClientTest {
                 Map.of(0, List.of(Frame.NO_TAG, Frame.NO_TAG)),
                 eve.next(Frame.Tags.class).groups());
         for (String space : List.of("private", "absent", Secrets.SPACE)) {
-            eve.say(new Frame.Sync(space, Receipt.NONE, false, NOTHING, new byte[0]));
+            eve.say(new Frame.Sync(space, SignedVersion.NONE, false, NOTHING, new byte[0]));
             assertEquals(new Frame.Declined(space, Frame.Why.NO_ACCESS), eve.next(Frame.Declined.class));
         }
         done(ann.space("private").sync().confirm(() -> add(ann.space("private"), "more")));
-        eve.ask("list", Receipt.NONE);
+        eve.ask("list", SignedVersion.NONE);
         assertEquals(List.of(), List.copyOf(eve.received));
     }
 
@@ -254,7 +254,7 @@ final class HostileClientTest {
                     new Frame.Sync("list", null, false, NOTHING, upload),
                     new Frame.Sync(
                             "list",
-                            Receipt.NONE,
+                            SignedVersion.NONE,
                             true,
                             VersionDiff.between(VersionVector.empty(), VersionVector.of(ReplicaId.of(1), 5)),
                             new byte[0]),
@@ -263,7 +263,7 @@ final class HostileClientTest {
             byte[] bytes = Frames.encode(frames.get(Math.max(0, random.nextInt(-4, frames.size()))));
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             Raw eve = new Raw().logIn();
-            eve.ask("list", Receipt.NONE);
+            eve.ask("list", SignedVersion.NONE);
             eve.session.receive(random.nextInt(8) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes);
             assertNotEquals("the server has failed", eve.farewell);
             eve.session.closed();
@@ -296,9 +296,9 @@ final class HostileClientTest {
         Raw eve = new Raw().logIn();
         eve.reads = false;
         eve.unread.set(1 << 20);
-        eve.say(new Frame.Sync("large", Receipt.NONE, false, NOTHING, new byte[0]));
+        eve.say(new Frame.Sync("large", SignedVersion.NONE, false, NOTHING, new byte[0]));
         for (int space = 0; space < Frame.WINDOW; space++) {
-            eve.say(new Frame.Sync("list/" + space, Receipt.NONE, false, NOTHING, new byte[0]));
+            eve.say(new Frame.Sync("list/" + space, SignedVersion.NONE, false, NOTHING, new byte[0]));
         }
         assertEquals(List.of(new Frame.Bye("the client does not wait for its answers")), List.copyOf(eve.received));
     }
@@ -316,7 +316,7 @@ final class HostileClientTest {
         done(ann.space("list").sync().confirm(() -> add(ann.space("list"), "secret")));
         Raw eve = new Raw().logIn();
         eve.unread.set(1 << 20);
-        eve.say(new Frame.Sync("list", Receipt.NONE, false, NOTHING, new byte[0]));
+        eve.say(new Frame.Sync("list", SignedVersion.NONE, false, NOTHING, new byte[0]));
         devices.access.put("eve list", Access.NONE);
         eve.unread.set(0);
         server.endpoint().tick(); // only one, or the time of the server could come first
@@ -338,19 +338,19 @@ final class HostileClientTest {
         }
 
         first.session.closed();
-        assertEquals("list", new Raw().logIn().ask("list", Receipt.NONE).space());
+        assertEquals("list", new Raw().logIn().ask("list", SignedVersion.NONE).space());
     }
 
     @Test
     void spacesBeyondTheLimitAreDeclined() {
         Raw eve = new Raw().logIn();
         for (int space = 0; space < 100; space++) {
-            eve.ask("list/" + space, Receipt.NONE);
+            eve.ask("list/" + space, SignedVersion.NONE);
         }
-        eve.say(new Frame.Sync("more", Receipt.NONE, false, NOTHING, new byte[0]));
+        eve.say(new Frame.Sync("more", SignedVersion.NONE, false, NOTHING, new byte[0]));
         assertEquals(Frame.Why.TOO_MANY, eve.next(Frame.Declined.class).why());
         eve.say(new Frame.Leave("list/0"));
-        assertEquals("more", eve.ask("more", Receipt.NONE).space());
+        assertEquals("more", eve.ask("more", SignedVersion.NONE).space());
     }
 
     @Test

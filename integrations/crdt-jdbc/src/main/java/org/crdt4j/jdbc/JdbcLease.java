@@ -66,8 +66,10 @@ final class JdbcLease implements Store.Lease {
      * Takes a free identity.
      *
      * @param wanted the only identity to consider, or null for any or a new one
+     * @param takesExpired whether a lease counts as free when it has expired
      */
-    static Optional<Store.Lease> take(Dialect dialect, Listeners listeners, @Nullable Long wanted, Duration duration)
+    static Optional<Store.Lease> take(
+            Dialect dialect, Listeners listeners, @Nullable Long wanted, boolean takesExpired, Duration duration)
             throws SQLException {
         long holderToken = RANDOM.nextLong() | 1;
         long millis = duration.toMillis();
@@ -76,7 +78,7 @@ final class JdbcLease implements Store.Lease {
         try {
             lease = dialect.transaction(session -> {
                 Pool pool = openPool(dialect, session);
-                Row row = takeOver(dialect, session, pool, wanted, holderToken, millis);
+                Row row = takeOver(dialect, session, pool, wanted, takesExpired, holderToken, millis);
                 if (row == null && wanted == null) {
                     row = addIdentity(dialect, session, pool, holderToken, millis);
                 }
@@ -122,10 +124,17 @@ final class JdbcLease implements Store.Lease {
     }
 
     private static @Nullable Row takeOver(
-            Dialect dialect, Session session, Pool pool, @Nullable Long wanted, long holderToken, long millis)
+            Dialect dialect,
+            Session session,
+            Pool pool,
+            @Nullable Long wanted,
+            boolean takesExpired,
+            long holderToken,
+            long millis)
             throws SQLException {
         for (Row row : rows(dialect, session, pool.lineage())) {
-            boolean free = row.holderToken() == 0 || row.expired() || dialect.hasEnded(row.holderToken());
+            boolean free =
+                    row.holderToken() == 0 || (takesExpired && row.expired()) || dialect.hasEnded(row.holderToken());
             if (free && (wanted == null || wanted == row.identity())) {
                 // If the holder is committing, this waits for it, finds another commit count, and takes nothing.
                 int taken = session.update(

@@ -105,13 +105,18 @@ public final class JdbcStore implements Store {
 
     @Override
     public Lease lease(Duration duration) {
-        return call("take a lease", ready -> JdbcLease.take(ready, listeners, null, duration))
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, null, true, duration))
                 .orElseThrow();
     }
 
     @Override
     public Optional<Lease> lease(long identity, Duration duration) {
-        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, duration));
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, true, duration));
+    }
+
+    @Override
+    public Optional<Lease> leaseIfEnded(long identity, Duration duration) {
+        return call("take a lease", ready -> JdbcLease.take(ready, listeners, identity, false, duration));
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.protocol.Receipt;
+import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
 import org.crdt4j.spaces.store.MemoryStore;
 import org.crdt4j.spaces.sync.Access;
@@ -100,7 +100,7 @@ final class HostileSocketsTest {
             flood(ann, socket -> sendParts(logIn(socket), Integer.MAX_VALUE));
             flood(ann, socket -> sendParts(logIn(socket), 100)); // and never the last one
             flood(ann, socket -> {
-                send(logIn(socket), new Frame.Sync("own", Receipt.NONE, false, NOTHING, new byte[0]));
+                send(logIn(socket), new Frame.Sync("own", SignedVersion.NONE, false, NOTHING, new byte[0]));
                 socket.sendBinary(ByteBuffer.wrap(large), true).join();
             });
             flood(ann, socket -> watchManySpaces(logIn(socket)));

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.loaded;
+
+import java.util.Map;
+import java.util.Objects;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.spaces.cache.Unconfirmed;
+import org.crdt4j.spaces.lease.Takeovers;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.GuardedBy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a loaded space is the only one that gives out the event numbers of its identity. Thread-safe.
+ *
+ * <p>A space continues after the last event that its first read had. That read may have come from a standby that lags, so it proves nothing.
+ * Only a commit under the lease is sure to see the end of the log. So before the first events are stored, the writer asks for the head with an
+ * empty commit, and the space is read up to that head. That is not needed if this lease has written the space before, and the read has that
+ * commit.
+ *
+ * <p>Each read is checked for events of the identity that this copy has not stored. They show that the first read lagged, or that another
+ * process has taken the identity. Such a read is never applied, since it would overwrite the changes that {@code onLost} has to get.
+ */
+final class OwnEvents {
+
+    /** Who has made the events of the identity in a read. */
+    enum Maker {
+        THIS_COPY,
+        ANOTHER,
+        /** A commit is in doubt and the lease may have expired. The outcome of the next commit decides. */
+        UNKNOWN
+    }
+
+    private static final long NOT_ASKED = Long.MAX_VALUE;
+
+    final ReplicaId identity;
+    final int lineage;
+
+    /* The log must be read up to the required position before events are stored. */
+    @GuardedBy("this")
+    private long required;
+
+    @GuardedBy("this")
+    private long read;
+
+    /* null when the store has the mark of the takeover */
+    private volatile @Nullable Map<String, byte[]> takeover;
+    private volatile boolean isCommitInDoubt;
+
+    /**
+     * Begins to watch an identity.
+     *
+     * @param lastEvent the last event of the identity in the first read
+     * @param position the end of that read
+     * @param isProven whether that read is known to have all events of the identity
+     */
+    OwnEvents(ReplicaId identity, int lineage, long lastEvent, long position, boolean isProven) {
+        this.identity = identity;
+        this.lineage = lineage;
+        read = position;
+        required = isProven ? 0 : NOT_ASKED;
+        takeover = isProven ? null : Takeovers.mark(identity, lastEvent, lineage);
+    }
+
+    synchronized boolean needsHead() {
+        return required == NOT_ASKED;
+    }
+
+    synchronized boolean mayBeStored() {
+        return read >= required;
+    }
+
+    /** Records the head that a commit has seen. Returns whether events may be stored now. */
+    synchronized boolean headIs(Store.Head head) {
+        required = head.position();
+        return mayBeStored();
+    }
+
+    /** Records a read without events of another maker. Returns whether events had to wait for it. */
+    synchronized boolean readUpTo(long position) {
+        boolean wasWaiting = !mayBeStored();
+        read = Math.max(read, position);
+        return wasWaiting && mayBeStored();
+    }
+
+    /** Records that a commit with events begins, and returns the marks that go with it. */
+    Map<String, byte[]> beginCommit() {
+        isCommitInDoubt = true;
+        return Objects.requireNonNullElse(takeover, Map.of());
+    }
+
+    /** Records that the commit has succeeded, after its events were confirmed. */
+    void endCommit() {
+        takeover = null;
+        isCommitInDoubt = false;
+    }
+
+    /** Returns who has made the events of the identity up to a number that the store has. */
+    Maker makerOf(long event, Unconfirmed unconfirmed, boolean isLeaseUnexpired) {
+        boolean isInDoubt = isCommitInDoubt; // first, since the commit may end meanwhile
+        if (event <= unconfirmed.lastStored(identity)) {
+            return Maker.THIS_COPY;
+        } else if (!isInDoubt) {
+            return Maker.ANOTHER;
+        }
+        return isLeaseUnexpired ? Maker.THIS_COPY : Maker.UNKNOWN;
+    }
+}

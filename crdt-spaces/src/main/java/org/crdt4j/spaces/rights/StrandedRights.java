@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.rights;
+
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.error.InsufficientRightsException;
+import org.crdt4j.replica.ReplicaLog;
+import org.crdt4j.spaces.lease.HeldLease;
+import org.crdt4j.spaces.loaded.LoadedSpace;
+import org.crdt4j.spaces.protocol.Secrets;
+import org.crdt4j.spaces.runtime.Diagnostics;
+import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.store.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rights of bounded counters whose owners a restore or a failover has ended, and reclaims them if the application allows it.
+ * Thread-safe.
+ *
+ * <p>The store then starts a new pool of identities. Each identity of a pool is recorded in a mark, so the former ones are those that have a
+ * mark and are not in the pool. Clients and imported replicas have no such mark, and keep their rights.
+ */
+public final class StrandedRights {
+
+    private static final String MARKS = "identity/";
+    private static final int PAGE = 1_000;
+    private static final String ADVICE =
+            "identities from before a failover or restore of the database have rights of bounded counters."
+                    + " To take them over, open the spaces with reclaimRightsAfterRestore() (in Spring Boot:"
+                    + " crdt4j.spaces.reclaim-rights-after-restore=true)";
+
+    /* A new pool ends every lease, so this is true for as long as the lease lasts. */
+    private record Identities(HeldLease lease, Set<Long> all, Set<Long> former) {}
+
+    private final Settings settings;
+    private final Store store;
+    private final Diagnostics diagnostics;
+    private final AtomicLong warnings = new AtomicLong();
+    private volatile @Nullable Identities known;
+
+    public StrandedRights(Settings settings, Store store, Diagnostics diagnostics) {
+        this.settings = settings;
+        this.store = store;
+        this.diagnostics = diagnostics;
+    }
+
+    /** Records the identities of the pool, and those that this process knows from before a restore. Returns the former ones. */
+    public Set<Long> recordIdentities(HeldLease lease) {
+        Set<Long> recorded = new HashSet<>();
+        List<Store.Mark> page = store.marks(Secrets.SPACE, MARKS, "", PAGE);
+        while (!page.isEmpty()) {
+            page.forEach(mark ->
+                    recorded.add(HexFormat.fromHexDigitsToLong(mark.name().substring(MARKS.length()))));
+            page = page.size() < PAGE
+                    ? List.of()
+                    : store.marks(Secrets.SPACE, MARKS, page.get(PAGE - 1).name(), PAGE);
+        }
+        Set<Long> pool =
+                store.identities(); // after the marks, so that an identity that is added meanwhile is not taken for
+        // a former
+        // one
+        if (!pool.contains(lease.lease.identity())) {
+            return Set.of(); // the lease is about to end, or the read has lagged
+        }
+        Identities before = known;
+        Set<Long> all = new HashSet<>(recorded);
+        all.addAll(pool);
+        all.addAll(before == null ? Set.of() : before.all);
+        all.stream().filter(identity -> !recorded.contains(identity)).forEach(this::record);
+        Set<Long> former = new HashSet<>(all);
+        former.removeAll(pool);
+        known = new Identities(lease, all, former);
+        return former;
+    }
+
+    private void record(long identity) {
+        String name = MARKS + HexFormat.of().toHexDigits(identity);
+        Map<String, byte @Nullable []> mark = new HashMap<>();
+        mark.put(name, new byte[] {1});
+        store.mark(Secrets.SPACE, Secrets.generation(store), name, null, mark);
+    }
+
+    /** Reclaims the stranded rights of a space, or logs what to do about them. A failure of the store only puts that off. */
+    public void check(LoadedSpace loaded) {
+        if (settings.isClient() || loaded.lineage() == 0) { // a random identity would strand them again
+            return;
+        }
+        try {
+            Identities last = known;
+            Set<Long> former =
+                    last != null && last.lease == loaded.lease() ? last.former : recordIdentities(loaded.lease());
+            List<ReplicaId> owners = strandedOwners(loaded, former);
+            loaded.hasStrandedRights = !owners.isEmpty() && !settings.reclaimsRights();
+            if (settings.reclaimsRights()) {
+                owners.forEach(loaded.replica()::reclaimRights);
+            } else if (!owners.isEmpty() && Long.bitCount(warnings.incrementAndGet()) == 1) {
+                Diagnostics.LOGGER.log(Level.WARNING, "in space '" + loaded.name() + "', " + ADVICE);
+            }
+        } catch (StoreException unreachable) {
+            diagnostics.failed("the identities cannot be read now", unreachable);
+        }
+    }
+
+    private static List<ReplicaId> strandedOwners(LoadedSpace loaded, Set<Long> former) {
+        if (former.isEmpty()) {
+            return List.of();
+        }
+        Set<ReplicaId> owners = ReplicaLog.of(loaded.replica()).ownersOfRights();
+        return former.stream()
+                .map(leased -> HeldLease.identity(
+                        leased, loaded.name(), loaded.generation().number()))
+                .filter(owners::contains)
+                .toList();
+    }
+
+    /** Adds advice to the refusal of a bounded counter if its space has stranded rights. */
+    public InsufficientRightsException explain(LoadedSpace loaded, InsufficientRightsException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        return loaded.hasStrandedRights && !message.endsWith(ADVICE)
+                ? new InsufficientRightsException(message + ". In this space, " + ADVICE)
+                : refusal;
+    }
+}
