@@ -107,6 +107,8 @@ record CrdtProperties(
      * @param lease How long the instance keeps its identity without reaching the database. Choose more than a failover takes.
      * @param pollEvery How often the database is asked for changes of the loaded spaces.
      * @param patience How long loading waits for memory, and closing for a commit.
+     * @param reclaimRightsAfterRestore Whether to take over the rights of bounded counters that a failover or a restore has left with earlier
+     *     identities. What lost commits had sold can then be sold again.
      * @param keepHistory Whether to keep the history of all spaces. All instances need the same setting.
      * @param keepHistoryFor Keeps the history for this time, not forever.
      * @param endpoint The WebSocket for clients.
@@ -119,6 +121,7 @@ record CrdtProperties(
             @DefaultValue("30s") Duration lease,
             @DefaultValue("1s") Duration pollEvery,
             @DefaultValue("30s") Duration patience,
+            @DefaultValue("false") boolean reclaimRightsAfterRestore,
             @DefaultValue("false") boolean keepHistory,
             @Nullable Duration keepHistoryFor,
             @DefaultValue Endpoint endpoint) {}

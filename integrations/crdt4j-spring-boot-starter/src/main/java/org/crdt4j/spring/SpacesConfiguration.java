@@ -49,6 +49,9 @@ class SpacesConfiguration {
         if (settings.memory() != null) {
             builder.memory(settings.memory().toBytes());
         }
+        if (settings.reclaimRightsAfterRestore()) {
+            builder.reclaimRightsAfterRestore();
+        }
         if (settings.keepHistoryFor() != null) {
             builder.keepHistory(settings.keepHistoryFor());
         } else if (settings.keepHistory()) {

@@ -22,6 +22,11 @@ interface DocumentBackend {
     /** Returns the close code for the browsers once this backend can store nothing more; 0 until then. */
     int closeCode();
 
+    /** Returns whether the memory that all open documents share allows this one to grow. */
+    default boolean hasRoom() {
+        return true;
+    }
+
     /** Applies the update of a user to a handle of the document. */
     void apply(ReplicatedYDocument document, byte[] update, String author);
 

@@ -2,6 +2,7 @@
 package org.crdt4j.yjs.endpoint;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.yjs.ReplicatedYDocument;
 import org.crdt4j.yjs.YDocument;
@@ -18,13 +19,15 @@ final class Growth {
 
     private final ReplicatedYDocument document;
     private final int limit;
+    private final BooleanSupplier hasMemory;
 
     /* the bytes that are accepted before the next measurement */
     private final AtomicLong allowance = new AtomicLong();
 
-    Growth(ReplicatedYDocument document, int limit) {
+    Growth(ReplicatedYDocument document, int limit, BooleanSupplier hasMemory) {
         this.document = document;
         this.limit = limit;
+        this.hasMemory = hasMemory;
     }
 
     static boolean onlyDeletes(byte[] update) {
@@ -36,6 +39,9 @@ final class Growth {
         int writers = new ByteInput(update).size();
         if (writers > MAX_WRITERS && document.read(present -> present.isNews(update))) {
             throw new LimitExceededException("an update has edits of more than " + MAX_WRITERS + " clients");
+        }
+        if (writers > 0 && !hasMemory.getAsBoolean()) {
+            return !document.read(present -> present.isNews(update));
         }
         if (allowance.addAndGet(-update.length) >= 0
                 || writers == 0

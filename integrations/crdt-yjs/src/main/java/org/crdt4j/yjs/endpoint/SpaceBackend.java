@@ -55,6 +55,11 @@ final class SpaceBackend implements DocumentBackend {
     }
 
     @Override
+    public boolean hasRoom() {
+        return seat.hasRoom();
+    }
+
+    @Override
     public void apply(ReplicatedYDocument document, byte[] update, String author) {
         seat.change(author, sign -> document.apply(update, sign));
     }

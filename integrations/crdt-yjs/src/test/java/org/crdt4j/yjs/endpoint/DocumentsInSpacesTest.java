@@ -99,6 +99,29 @@ final class DocumentsInSpacesTest {
     }
 
     @Test
+    void openDocuments_stopGrowingWellAboveTheBudget() {
+        int budget = 1 << 20;
+        Running small = processes.start(builder -> builder.memory(budget));
+        YEditors editors = editors(small);
+        List<Page> pages = List.of(new Page(editors, "one", "ann").saved(), new Page(editors, "two", "ann").saved());
+
+        for (int paste = 0; paste < 200; paste++) {
+            Page page = pages.get(paste % 2);
+            page.type("x".repeat(50_000));
+            page.read();
+            String space = paste % 2 == 0 ? "doc/one" : "doc/two";
+            Processes.stored(small.space(space), () -> {});
+        }
+
+        assertTrue(
+                small.spaces().stats().memory() < 4 * budget,
+                small.spaces().stats().toString());
+        int length =
+                editors.document("one").read(document -> document.text("notes").length());
+        assertTrue(length > 100_000 && length < 2 * budget, length + " characters");
+    }
+
+    @Test
     void storeThatDoesNotAnswer_letsTheBrowserTryAgain() {
         first.line().cut();
         Page ann = new Page(dublin, "notes", "ann").read();
