@@ -8,6 +8,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Change;
 import org.crdt4j.spaces.store.Store.Head;
@@ -34,13 +37,44 @@ final class PostgresAppend {
         }
     }
 
-    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit again. */
-    private static final String APPEND = """
+    private static final String RENEW_LEASE = """
             with lease as (
                 update crdt_identity set beat = ?, expires = {now} + duration
                 where {guards} and id = ? and life = ? and beat >= ? and beat < ? and starts_with(lineage, {lineage})
                 returning 1
-            ), given as (
+            )""";
+
+    /** Follows an insert into {@code crdt_space}. */
+    private static final String ADVANCE_HEAD = """
+            on conflict (space) do update set
+                pos = old.pos + excluded.pos,
+                tag = case when excluded.dirty then excluded.tag else old.tag end,
+                millis = greatest(old.millis, excluded.millis),
+                revision = old.revision + excluded.revision,
+                dirty = old.dirty or excluded.dirty
+            where old.generation = excluded.generation
+            returning space, pos, tag, millis
+            """;
+
+    /* The usual commit of a process that is not busy. The server needs much less time to set up this plan than the general one. */
+    private static final String ONE_CHANGE = """
+            {lease}, head as (
+                insert into crdt_space as old (space, generation, pos, tag, millis, dirty)
+                select space, generation, 1, ?, {now}, true
+                from (values (?::text, ?::int)) given (space, generation), lease
+                where generation = 0 or (select true from crdt_space known where known.space = given.space)
+                {advance}
+            ), change as (
+                insert into crdt_change (space, pos, tag, millis, author, data) select space, pos, tag, millis, ?, ? from head
+            )
+            select 1, pos, tag from head
+            union all
+            select 0, 0, 0 from lease
+            """;
+
+    /* An array in a subquery hides its length from the planner, which would otherwise plan each small commit again. */
+    private static final String ANY_BATCH = """
+            {lease}, given as (
                 select * from unnest((select ?::text[]), (select ?::int[]), (select ?::int[]), (select ?::int[]))
                     with ordinality as item (space, generation, changes, marks, number)
             ), head as (
@@ -50,14 +84,7 @@ final class PostgresAppend {
                 where exists (select from lease)
                     and (generation = 0 or (select true from crdt_space known where known.space = given.space))
                 order by space collate "C"
-                on conflict (space) do update set
-                    pos = old.pos + excluded.pos,
-                    tag = case when excluded.dirty then excluded.tag else old.tag end,
-                    millis = greatest(old.millis, excluded.millis),
-                    revision = old.revision + excluded.revision,
-                    dirty = old.dirty or excluded.dirty
-                where old.generation = excluded.generation
-                returning space, pos, tag, millis
+                {advance}
             ), changes as (
                 insert into crdt_change (space, pos, tag, millis, author, data)
                 select head.space, pos - later, tag, millis, author, data
@@ -73,21 +100,28 @@ final class PostgresAppend {
             select number, pos, tag from head join given using (space)
             union all
             select 0, 0, 0 from lease
-            """.replace("{now}", Postgres.NOW).replace("{guards}", Postgres.GUARDS);
+            """;
 
-    /** The statement for one kind of lineage, alone and as part of a script that notifies afterwards. */
+    /** A statement, alone and as part of a script that notifies afterwards. */
     private record Sql(String alone, String thenNotify) {
-        static Sql of(PostgresLineage lineage) {
-            String alone = APPEND.replace("{lineage}", lineage.prefix());
-            return new Sql(
-                    alone,
-                    "begin isolation level read committed; " + alone + "; commit; select -1, (" + Notifier.NOTIFY
-                            + "), 0");
+        static Sql of(String template, PostgresLineage lineage) {
+            String alone = template.replace("{lease}", RENEW_LEASE)
+                    .replace("{advance}", ADVANCE_HEAD)
+                    .replace("{now}", Postgres.NOW)
+                    .replace("{guards}", Postgres.GUARDS)
+                    .replace("{lineage}", lineage.prefix());
+            String notify = "select -1, (" + Notifier.NOTIFY + "), 0";
+            return new Sql(alone, "begin isolation level read committed; " + alone + "; commit; " + notify);
+        }
+
+        static Map<PostgresLineage, Sql> byLineage(String template) {
+            return Stream.of(PostgresLineage.values())
+                    .collect(Collectors.toUnmodifiableMap(each -> each, each -> of(template, each)));
         }
     }
 
-    private static final Sql BY_TIMELINE = Sql.of(PostgresLineage.TIMELINE);
-    private static final Sql BY_START_TIME = Sql.of(PostgresLineage.START_TIME);
+    private static final Map<PostgresLineage, Sql> FOR_ONE_CHANGE = Sql.byLineage(ONE_CHANGE);
+    private static final Map<PostgresLineage, Sql> FOR_ANY_BATCH = Sql.byLineage(ANY_BATCH);
 
     private final List<Append> batch;
     private final Sql sql;
@@ -95,13 +129,23 @@ final class PostgresAppend {
 
     PostgresAppend(Dialect.Claim claim, List<Append> batch, long tag) {
         this.batch = batch;
-        sql = PostgresLineage.of(claim.lineage()) == PostgresLineage.TIMELINE ? BY_TIMELINE : BY_START_TIME;
         Collections.addAll(
                 values, claim.attempt(), claim.identity(), claim.holderToken(), claim.confirmed(), claim.attempt());
-        addSpaces();
-        values.add(tag);
-        addChanges();
-        addMarks();
+        boolean isOneChange = batch.size() == 1
+                && batch.get(0).changes().size() == 1
+                && batch.get(0).marks().isEmpty();
+        if (isOneChange) {
+            Append append = batch.get(0);
+            Change change = append.changes().get(0);
+            Collections.addAll(values, tag, append.space(), append.generation(), change.author(), change.data());
+        } else {
+            addSpaces();
+            values.add(tag);
+            addChanges();
+            addMarks();
+        }
+        sql = Objects.requireNonNull(
+                (isOneChange ? FOR_ONE_CHANGE : FOR_ANY_BATCH).get(PostgresLineage.of(claim.lineage())));
     }
 
     /** Returns about how many bytes the request has. */
