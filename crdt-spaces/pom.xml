@@ -25,6 +25,13 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For @GuardedBy, which exported classes must not use: javac would warn applications that lack it. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- For SocketServlet. A servlet container brings these. -->
     <dependency>
       <groupId>jakarta.servlet</groupId>

@@ -5,6 +5,7 @@ module org.crdt4j.spaces {
     requires transitive org.crdt4j.core;
     requires transitive java.net.http;
     requires static transitive org.jspecify;
+    requires static com.google.errorprone.annotations;
     requires static jakarta.servlet;
     requires static jakarta.websocket;
     requires static jakarta.websocket.client;

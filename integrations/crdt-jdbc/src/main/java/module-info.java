@@ -4,6 +4,7 @@ module org.crdt4j.jdbc {
     requires transitive org.crdt4j.spaces;
     requires transitive java.sql;
     requires static transitive org.jspecify;
+    requires static com.google.errorprone.annotations;
     requires static org.postgresql.jdbc;
 
     exports org.crdt4j.jdbc;

@@ -3,6 +3,7 @@
 module org.crdt4j.kafka {
     requires transitive org.crdt4j.core;
     requires static transitive org.jspecify;
+    requires static com.google.errorprone.annotations;
     requires org.crdt4j.spaces;
     requires transitive kafka.clients;
     requires org.slf4j; // for kafka.clients, which is an automatic module and so requires nothing

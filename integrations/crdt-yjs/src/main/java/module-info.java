@@ -4,6 +4,7 @@ module org.crdt4j.yjs {
     requires transitive org.crdt4j.core;
     requires transitive org.crdt4j.spaces;
     requires static transitive org.jspecify;
+    requires static com.google.errorprone.annotations;
 
     exports org.crdt4j.yjs;
     exports org.crdt4j.yjs.endpoint;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.replica.LocalEvent;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaLog;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**

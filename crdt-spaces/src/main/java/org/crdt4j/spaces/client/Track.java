@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,7 +15,6 @@ import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncException;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 import org.jspecify.annotations.Nullable;

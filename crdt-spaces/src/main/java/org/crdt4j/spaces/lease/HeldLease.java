@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /** One lease of this process, with the time of its last renewal and the spaces that were last written under it. Thread-safe. */

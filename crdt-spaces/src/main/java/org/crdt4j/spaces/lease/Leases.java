@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,6 @@ import org.crdt4j.spaces.log.LogTail;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store.Head;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Map;
 import java.util.Objects;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.spaces.cache.Unconfirmed;
 import org.crdt4j.spaces.lease.Takeovers;
 import org.crdt4j.spaces.store.Store;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.server;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import org.crdt4j.spaces.presence.PresenceExchange;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.sql.SQLException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /** Two connections to a file of SQLite, so that a read does not wait for a commit to reach the disk. */
@@ -106,13 +106,14 @@ final class FileConnections implements Connections {
         void discard() {
             lock.lock();
             try {
-                if (session != null) {
-                    session.connection().close();
+                Session discarded = session;
+                session = null;
+                if (discarded != null) {
+                    discarded.connection().close();
                 }
             } catch (SQLException failure) {
                 Listeners.LOG.log(Level.DEBUG, "cannot close " + url, failure);
             } finally {
-                session = null;
                 lock.unlock();
             }
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.jdbc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Append;
 import org.crdt4j.spaces.store.Store.Head;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ public final class JdbcStore implements Store {
     private volatile boolean checked;
     private volatile boolean closed;
 
-    @GuardedBy("this")
+    /* guarded by this */
     private @Nullable Receiver receiver;
 
     private JdbcStore(Connections connections, @Nullable PoolConnections listening) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import org.crdt4j.replica.ReplicatedExpiringMap;
 import org.crdt4j.replica.Subscription;
 import org.crdt4j.spaces.presence.PendingStates;
 import org.crdt4j.spaces.threads.ApplicationCode;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.yjs.endpoint;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -8,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.crdt4j.spaces.Seats;
 import org.crdt4j.spaces.presence.PresenceExchange;
-import org.crdt4j.spaces.threads.GuardedBy;
 import org.crdt4j.spaces.threads.Rank;
 import org.crdt4j.spaces.threads.RankedLock;
 import org.crdt4j.yjs.wire.ByteInput;
