@@ -98,11 +98,14 @@ public final class Database implements AutoCloseable {
         replacePrimary();
     }
 
-    /** Lets the primary go on alone for a time, and then replaces it by the standby, which lacks the commits of that time. */
-    public void failOverLosing(long millis) {
+    /** Lets the primary go on alone. The standby gets none of its further commits. */
+    public void detachStandby() {
         standby.promote();
         primary.configure("synchronous_standby_names", "");
-        Waits.pause(millis);
+    }
+
+    /** Crashes the primary, and replaces it by the standby that was detached. */
+    public void failOverToDetachedStandby() {
         primary.crash();
         replacePrimary();
     }

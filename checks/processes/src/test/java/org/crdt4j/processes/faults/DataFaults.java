@@ -64,14 +64,18 @@ final class DataFaults {
         Device device = choices.of(cluster.devices());
         device.link().silence();
         device.process().call(Command.WRITE, SpaceName.DELETED);
+        deleteNow(cluster, choices);
+        choices.pauseBriefly();
+        device.goOnline();
+    }
+
+    static void deleteNow(Cluster cluster, Choices choices) {
         long start = System.nanoTime();
         boolean isDone = choices.of(cluster.servers())
                 .process()
                 .call(Command.DELETE, SpaceName.DELETED)
                 .isPresent();
         cluster.ledger().deleted(isDone ? Period.since(start) : Period.openEnded(start));
-        choices.pauseBriefly();
-        device.goOnline();
     }
 
     /** Every process must get all objects without being told to catch up. */

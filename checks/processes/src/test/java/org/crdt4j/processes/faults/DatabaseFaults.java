@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.processes.faults;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.crdt4j.processes.cluster.Cluster;
-import org.crdt4j.processes.cluster.NodeProcess;
 import org.crdt4j.processes.cluster.Server;
-import org.crdt4j.processes.messages.Command;
-import org.crdt4j.processes.model.SpaceName;
 import org.crdt4j.processes.verdict.Period;
 
 /** PostgreSQL crashes, or is replaced by its standby. */
@@ -35,20 +30,23 @@ final class DatabaseFaults {
     }
 
     static void failOver(Cluster cluster, Choices choices) {
+        if (cluster.setup().reclaimsRights()) {
+            cluster.ledger().reclaimsRightsFrom(System.nanoTime());
+        }
         cluster.database().failOver();
         useNewPrimary(cluster);
     }
 
-    /** The space that gets deleted is deleted in half of the cases while the commits are being lost, since a generation is then given out twice. */
+    /** In half of the cases a deletion is among the lost commits, so that the number of a generation is given out twice. */
     static void failOverAndLoseCommits(Cluster cluster, Choices choices) {
         long start = System.nanoTime();
+        cluster.database().detachStandby();
+        choices.pauseBriefly();
         if (choices.flip()) {
-            cluster.ledger().deleted(Period.openEnded(start));
-            NodeProcess server = choices.of(cluster.servers()).process();
-            CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)
-                    .execute(() -> server.send(Command.DELETE, SpaceName.DELETED));
+            DataFaults.deleteNow(cluster, choices);
         }
-        cluster.database().failOverLosing(2 * choices.briefMillis());
+        choices.pauseBriefly();
+        cluster.database().failOverToDetachedStandby();
         cluster.ledger().lostCommits(Period.since(start));
         useNewPrimary(cluster);
     }

@@ -13,7 +13,13 @@ import java.util.stream.Stream;
  * @param folder for the files of clients, the access rules and the logs
  */
 public record Setup(
-        long seed, Path folder, Duration lease, Duration unloadAfter, boolean keepsHistory, boolean usesPgBouncer) {
+        long seed,
+        Path folder,
+        Duration lease,
+        Duration unloadAfter,
+        boolean keepsHistory,
+        boolean usesPgBouncer,
+        boolean reclaimsRights) {
 
     /** Small enough that a test can exceed it, and large enough for all changes to one busy space, whose transactions so stay whole. */
     public static final int MAX_MESSAGE_BYTES = 512 << 10;
@@ -25,11 +31,12 @@ public record Setup(
                 Duration.ofSeconds(random.nextBoolean() ? 2 : 5),
                 Duration.ofMillis(random.nextBoolean() ? 100 : 1_000),
                 seed % 2 == 1,
-                seed % 4 < 2);
+                seed % 4 < 2,
+                seed % 3 == 0);
     }
 
     public List<String> toArguments() {
-        return Stream.<Object>of(seed, folder, lease, unloadAfter, keepsHistory, usesPgBouncer)
+        return Stream.<Object>of(seed, folder, lease, unloadAfter, keepsHistory, usesPgBouncer, reclaimsRights)
                 .map(String::valueOf)
                 .toList();
     }
@@ -41,6 +48,7 @@ public record Setup(
                 Duration.parse(arguments.get(2)),
                 Duration.parse(arguments.get(3)),
                 Boolean.parseBoolean(arguments.get(4)),
-                Boolean.parseBoolean(arguments.get(5)));
+                Boolean.parseBoolean(arguments.get(5)),
+                Boolean.parseBoolean(arguments.get(6)));
     }
 }

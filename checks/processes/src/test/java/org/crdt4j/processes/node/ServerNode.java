@@ -52,7 +52,13 @@ final class ServerNode extends Node {
         direct.setUrl(directUrl);
         JdbcStore store = setup.usesPgBouncer() ? JdbcStore.of(pool, direct) : JdbcStore.of(pool);
         SpacesBuilder builder = builder(name).store(store.createSchema());
-        return (setup.keepsHistory() ? builder.keepHistory() : builder).open();
+        if (setup.keepsHistory()) {
+            builder.keepHistory();
+        }
+        if (setup.reclaimsRights()) {
+            builder.reclaimRightsAfterRestore();
+        }
+        return builder.open();
     }
 
     /** The token of a user is the name of that user. */

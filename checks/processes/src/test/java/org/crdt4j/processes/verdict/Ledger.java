@@ -27,6 +27,7 @@ public final class Ledger {
     final Map<Author, Ending> endings = new HashMap<>();
     final List<Period> deletions = new ArrayList<>();
     final List<Period> lostCommits = new ArrayList<>();
+    final List<Period> reclaims = new ArrayList<>();
     final Map<String, List<Period>> undoneFiles = new HashMap<>();
     final Map<String, List<Period>> backups = new HashMap<>();
 
@@ -66,6 +67,11 @@ public final class Ledger {
     /** Records that a failover may have lost the commits of a period. */
     public synchronized void lostCommits(Period period) {
         lostCommits.add(period);
+    }
+
+    /** Records that servers may take over the rights of old identities, whose unconfirmed sales can still arrive. */
+    public synchronized void reclaimsRightsFrom(long start) {
+        reclaims.add(Period.openEnded(start));
     }
 
     /** Records that the file of a device was copied. */

@@ -38,9 +38,11 @@ final class Verdict {
     /** A failover that loses commits takes back what was seen, and gives sold rights out again. */
     private boolean isExcused(Violation violation) {
         Period period = violation.period();
+        boolean followsLoss = anyOverlaps(ledger.lostCommits, Long.MIN_VALUE, period.end());
         return switch (violation.promise()) {
             case VISIBLE -> anyOverlaps(ledger.lostCommits, period.start(), period.end());
-            case NEVER_GOES_BACK, NOT_OVERSOLD -> anyOverlaps(ledger.lostCommits, Long.MIN_VALUE, period.end());
+            case NEVER_GOES_BACK -> followsLoss;
+            case NOT_OVERSOLD -> followsLoss || anyOverlaps(ledger.reclaims, period.start(), period.end());
             default -> false;
         };
     }
