@@ -27,13 +27,13 @@ final class Convergence {
     }
 
     private boolean isReached() {
-        cluster.devices().forEach(device -> device.process().send(Command.RECONNECT));
+        cluster.devices().forEach(device -> device.process().tell(Command.RECONNECT));
         for (Member member : cluster.members()) {
             Map<String, String> parts = new TreeMap<>();
             for (String part : member.process()
                     .call(Command.DESCRIBE)
                     .orElse("call=UNSETTLED: it has failed")
-                    .split(";;")) {
+                    .split(";;", -1)) {
                 String[] nameAndText = part.split("=", 2);
                 parts.put(nameAndText[0], nameAndText[1]);
             }

@@ -72,7 +72,7 @@ final class Round {
             for (Fault fault : faults) {
                 cluster.log().add("FAULT", fault.name());
                 probe.hurry();
-                cluster.members().forEach(member -> member.process().send(Command.HURRY));
+                cluster.members().forEach(member -> member.process().tell(Command.HURRY));
                 fault.injection().run(cluster, choices);
                 Waits.pause(choices.briefMillis() / 3);
             }
@@ -82,7 +82,7 @@ final class Round {
     /** Returns the ids of the changes that a new process reads, after all processes have come to rest and agree with it. */
     private static Set<String> finalContent(Cluster cluster) throws IOException {
         cluster.log().add("END", "of the faults");
-        cluster.members().forEach(member -> member.process().send(Command.STOP_TRAFFIC));
+        cluster.members().forEach(member -> member.process().tell(Command.STOP_TRAFFIC));
         cluster.members().forEach(member -> member.process().awaitAnswers());
         NodeProcess fresh = cluster.addIdleServer().process();
         Convergence.await(cluster);

@@ -34,7 +34,7 @@ public final class Device extends Member {
     /** Repairs the link, and spares the client its pause. */
     public void goOnline() {
         link().repair();
-        process().send(Command.RECONNECT);
+        process().tell(Command.RECONNECT);
     }
 
     /** Copies the file while the client runs. */

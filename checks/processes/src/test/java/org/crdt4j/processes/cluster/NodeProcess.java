@@ -117,6 +117,11 @@ public final class NodeProcess {
         return answer;
     }
 
+    /** Sends a command whose result does not matter. */
+    public void tell(Command command, Object... arguments) {
+        var unused = send(command, arguments);
+    }
+
     /** Sends a command, and waits for its result. A command may wait up to the limit itself, so this waits twice as long. */
     public Optional<String> call(Command command, Object... arguments) {
         CompletableFuture<Optional<String>> answer = send(command, arguments);

@@ -85,7 +85,7 @@ final class DataFaults {
         for (Member member : cluster.members()) {
             Waits.until(member.name() + " has the import " + id, () -> {
                 if (member instanceof Device) {
-                    member.process().send(Command.RECONNECT); // does nothing while the client is connected
+                    member.process().tell(Command.RECONNECT); // does nothing while the client is connected
                 }
                 return member.process().call(Command.HAS_IMPORT, id).equals(YES);
             });

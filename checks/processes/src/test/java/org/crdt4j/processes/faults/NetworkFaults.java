@@ -22,7 +22,7 @@ final class NetworkFaults {
             choices.of(cluster.servers()).directLink().reset();
             Waits.pause(choices.briefMillis() / 4);
         }
-        cluster.devices().forEach(device -> device.process().send(Command.RECONNECT));
+        cluster.devices().forEach(device -> device.process().tell(Command.RECONNECT));
     }
 
     /** Commits and uploads arrive, but their senders do not learn it, and repeat them. */
@@ -39,7 +39,7 @@ final class NetworkFaults {
     static void takeServerOffline(Cluster cluster, Choices choices) {
         Server server = choices.of(cluster.servers());
         server.link().silence();
-        server.process().send(Command.WRITE_MANY, choices.of(SpaceName.SHARED), BACKLOG);
+        server.process().tell(Command.WRITE_MANY, choices.of(SpaceName.SHARED), BACKLOG);
         Waits.pause(2 * choices.briefMillis());
         server.link().repair();
     }

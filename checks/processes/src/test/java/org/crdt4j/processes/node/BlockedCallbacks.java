@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -80,10 +81,8 @@ final class BlockedCallbacks implements AutoCloseable {
         return switch (kind) {
             case SERVER_LISTENER -> listenAndChange(atServer, atClient, block);
             case CLIENT_LISTENER -> listenAndChange(atClient, atServer, block);
-            case SERVER_CONFIRMATION ->
-                () -> atServer.confirm(() -> change(atServer)).thenRun(block);
-            case CLIENT_CONFIRMATION ->
-                () -> atClient.sync().confirm(() -> change(atClient)).thenRun(block);
+            case SERVER_CONFIRMATION -> () -> blockAfter(atServer.confirm(() -> change(atServer)), block);
+            case CLIENT_CONFIRMATION -> () -> blockAfter(atClient.sync().confirm(() -> change(atClient)), block);
             case STATUS_LISTENER -> {
                 subscriptions.add(atClient.sync().onStatus(status -> block.run()));
                 yield () -> change(atClient);
@@ -112,6 +111,10 @@ final class BlockedCallbacks implements AutoCloseable {
                         },
                         atClient.name());
         };
+    }
+
+    private static void blockAfter(CompletableFuture<Void> confirmation, Runnable block) {
+        var unused = confirmation.thenRun(block);
     }
 
     private Runnable listenAndChange(Space listened, Space changed, Runnable block) {
