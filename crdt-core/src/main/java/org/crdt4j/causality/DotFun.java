@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.crdt4j.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 
@@ -233,18 +234,22 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         return of(newDots, List.copyOf(shown));
     }
 
-    /** Only adds, so a write keeps its time, and loses against a later one as before. */
+    /** A copied write keeps its time, so it loses against a later write as before. */
     @InternalApi
     @Override
     public DotFun<V> revived(DotFun<V> earlier, Revival revival, Reissue events) {
-        List<V> present = List.copyOf(values());
-        List<V> lost =
-                earlier.keepingDots(dot -> revival.expired().covers(dot.replica(), dot.counter())).values().stream()
-                        .filter(value -> !present.contains(value))
-                        .toList();
-        return lost.isEmpty()
-                ? empty()
-                : of(lost.stream().map(value -> events.next()).toList(), lost);
+        Survivors survivors =
+                new Survivors(IntStream.range(0, size()).mapToObj(this::dot).toList(), revival, events);
+        List<Dot> copies = new ArrayList<>();
+        List<V> lost = new ArrayList<>();
+        for (int index = 0; index < earlier.size(); index++) {
+            if (survivors.isLost(earlier.dot(index))) {
+                copies.add(survivors.copy(earlier.dot(index)));
+                lost.add(earlier.value(index));
+            }
+        }
+        survivors.removeDropped();
+        return lost.isEmpty() ? empty() : of(copies, lost);
     }
 
     @Override

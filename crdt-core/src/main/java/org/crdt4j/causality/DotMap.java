@@ -496,16 +496,28 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
 
     @InternalApi
     @Override
+    public final void listIn(Inventory inventory) {
+        forEach((key, store) -> store.listIn(inventory));
+    }
+
+    @InternalApi
+    @Override
     public final DotMap<K, S> revived(DotMap<K, S> earlier, Revival revival, Reissue events) {
         List<K> keys = new ArrayList<>();
         List<S> stores = new ArrayList<>();
-        earlier.forEach((key, then) -> {
-            S now = get(key);
+        Observer<K, S> reviving = (key, then, now) -> {
+            S bottom = Objects.requireNonNull(then == null ? now : then).bottom();
             long before = events.count();
-            S revived = (now == null ? then.bottom() : now).revived(then, revival, events);
+            S revived = (now == null ? bottom : now).revived(then == null ? bottom : then, revival, events);
             if (events.count() > before) {
                 keys.add(key);
                 stores.add(revived);
+            }
+        };
+        earlier.forEach((key, then) -> reviving.changed(key, then, get(key)));
+        forEach((key, now) -> {
+            if (!earlier.containsKey(key) && !revival.takesBack()) {
+                reviving.changed(key, null, now);
             }
         });
         return keys.isEmpty() ? empty() : of(keys, stores, true);

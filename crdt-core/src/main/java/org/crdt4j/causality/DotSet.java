@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.causality;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.crdt4j.annotation.InternalApi;
 
 /** A set of dots: the store of an element that is either present or absent. Immutable; usually it has a single dot. */
 public abstract sealed class DotSet implements DotStore<DotSet> {
@@ -141,6 +143,20 @@ public abstract sealed class DotSet implements DotStore<DotSet> {
         events.replace(this);
         events.replace(other);
         return of(events.next());
+    }
+
+    @InternalApi
+    @Override
+    public DotSet revived(DotSet earlier, Revival revival, Reissue events) {
+        Survivors survivors = new Survivors(dots(), revival, events);
+        List<Dot> copies = new ArrayList<>();
+        for (Dot dot : earlier.dots()) {
+            if (survivors.isLost(dot)) {
+                copies.add(survivors.copy(dot));
+            }
+        }
+        survivors.removeDropped();
+        return of(copies.toArray(Dot[]::new));
     }
 
     @Override

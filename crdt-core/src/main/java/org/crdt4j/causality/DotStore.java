@@ -134,8 +134,14 @@ public interface DotStore<S extends DotStore<S>> {
         return bottom();
     }
 
+    /** Lists what a deletion would take from this store; by default, all of its dots. */
+    @InternalApi
+    default void listIn(Inventory inventory) {
+        forEachDot(inventory);
+    }
+
     /**
-     * Reissues the content that an earlier version of this store had and that has expired since.
+     * Copies the content that an earlier version of this store had and that has expired since, and drops surplus copies.
      *
      * @param events creates the new dots and records the replaced ones
      * @return the content of the delta, whose context is in {@code events}

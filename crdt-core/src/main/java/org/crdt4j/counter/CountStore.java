@@ -11,9 +11,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
@@ -409,6 +411,19 @@ public final class CountStore implements DotStore<CountStore> {
     @Override
     public CountStore united(CountStore other, Reissue events) {
         return CountUnion.of(this, other, events);
+    }
+
+    @InternalApi
+    @Override
+    public void listIn(Inventory inventory) {
+        stream()
+                .filter(entry -> !entry.isZero())
+                .forEach(entry -> inventory.add(new Inventory.Tally(
+                        new Dot(entry.origin, entry.birth),
+                        entry.resetEvent,
+                        entry.resetTotal,
+                        entry.event,
+                        entry.total)));
     }
 
     @Override

@@ -249,7 +249,7 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         Reissue events = new Reissue(replicaContext::nextDot);
         S revived = frozenStore().revived(earlier, revival, events);
         if (events.count() > 0) {
-            joinOwn(new Causal<>(revived, events.context()));
+            joinOwn(new Causal<>(revived, events.context().join(revival.predecessors())));
         }
     }
 

@@ -10,6 +10,7 @@ import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
+import org.crdt4j.causality.Revival;
 
 /**
  * The rule of all types in which removal wins: an element is present if it was added and every remove causally precedes an add. Immutable.
@@ -103,6 +104,12 @@ public record RemoveWins(DotSet adds, DotSet removes) implements DotStore<Remove
         events.replace(this);
         events.replace(other);
         return added(events.next());
+    }
+
+    @Override
+    public RemoveWins revived(RemoveWins earlier, Revival revival, Reissue events) {
+        return new RemoveWins(
+                adds.revived(earlier.adds, revival, events), removes.revived(earlier.removes, revival, events));
     }
 
     /** Returns the format of the stores. */

@@ -6,6 +6,7 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
@@ -76,6 +77,12 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     @SuppressWarnings("unchecked")
     private static <S extends DotStore<S>> S united(DotStore<S> mine, DotStore<?> theirs, Reissue events) {
         return mine.united((S) theirs, events);
+    }
+
+    @InternalApi
+    @Override
+    public void listIn(Inventory inventory) {
+        content.listIn(inventory);
     }
 
     @Override

@@ -21,6 +21,8 @@ import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.Revival;
+import org.crdt4j.causality.Survivors;
 import org.crdt4j.crdt.LogEntry;
 import org.crdt4j.crdt.WireFormat;
 import org.crdt4j.crdt.WireInput;
@@ -415,6 +417,25 @@ public final class LogStore<E> implements DotStore<LogStore<E>> {
             united.put(dot, new LogEntry<>(dot, entry.time(), entry.item(), DotSet.of(parents)));
         }
         return ofAll(united.values(), false);
+    }
+
+    /** A copied entry keeps its time, and those of its parents that are present. */
+    @Override
+    public LogStore<E> revived(LogStore<E> earlier, Revival revival, Reissue events) {
+        Survivors survivors =
+                new Survivors(entries().stream().map(LogEntry::dot).toList(), revival, events);
+        List<LogEntry<E>> copies = new ArrayList<>();
+        for (LogEntry<E> entry : earlier.entries().stream().sorted().toList()) {
+            if (survivors.isLost(entry.dot())) {
+                Dot[] parents = entry.parents().dots().stream()
+                        .map(survivors::of)
+                        .filter(Objects::nonNull)
+                        .toArray(Dot[]::new);
+                copies.add(new LogEntry<>(survivors.copy(entry.dot()), entry.time(), entry.item(), DotSet.of(parents)));
+            }
+        }
+        survivors.removeDropped();
+        return ofAll(copies, false);
     }
 
     /** Replaces this replica's entries that are too late, in the order of their times. Parents that are replaced too are updated. */

@@ -6,6 +6,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotSet;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
@@ -80,6 +81,13 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
     @Override
     public KeyStore<S> united(KeyStore<S> other, Reissue events) {
         return with(alive.united(other.alive, events), child.united(other.child, events));
+    }
+
+    @InternalApi
+    @Override
+    public void listIn(Inventory inventory) {
+        alive.listIn(inventory);
+        child.listIn(inventory);
     }
 
     @Override

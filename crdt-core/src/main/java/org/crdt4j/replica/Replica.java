@@ -161,7 +161,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         automation = newAutomation(builder);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
-        expiry = new Expiry(state, updates, listeners, journal, time, builder.timesToLive);
+        expiry = new Expiry(state, updates, lookup, listeners, journal, time, builder.timesToLive);
         mending = new Mending(state, updates, listeners);
         upkeep = Upkeep.inOrder(
                 clock,

@@ -176,8 +176,8 @@ public final class ReplicaBuilder {
      * }</pre>
      *
      * <p>A node does this by itself; without one, call {@link Replica#expire}. The deletion is an ordinary {@linkplain ReplicatedObject#delete
-     * delete}: it reaches all replicas and their listeners, but a replica that has changed the object concurrently brings all its content back. The
-     * time goes on over restarts. Operation-based objects and types that cannot be deleted do not expire.
+     * delete}: it reaches all replicas and their listeners, but a replica that has changed the object concurrently brings its content back. A
+     * short note on each expired object stays for that purpose. The time goes on over restarts. Operation-based objects and types that cannot be deleted do not expire.
      *
      * @param prefix the prefix of the names; if several fit, the longest counts. Give all replicas the same settings
      * @param time from a millisecond to ten years, and well above the time that a change takes to reach all replicas

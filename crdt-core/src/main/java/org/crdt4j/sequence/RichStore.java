@@ -18,10 +18,12 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.Retiming;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.Stamped;
 import org.crdt4j.crdt.LastWriterWins;
 import org.crdt4j.crdt.WireFormat;
@@ -211,6 +213,18 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
             moved.put(event.toString(), DotFun.of(event, write));
         }
         return new RichStore(unitedText, DotMap.of(moved, true));
+    }
+
+    @InternalApi
+    @Override
+    public void listIn(Inventory inventory) {
+        text.listIn(inventory);
+        marks.listIn(inventory);
+    }
+
+    @Override
+    public RichStore revived(RichStore earlier, Revival revival, Reissue events) {
+        return new RichTextRevival(this, earlier, revival, events).delta();
     }
 
     @Override

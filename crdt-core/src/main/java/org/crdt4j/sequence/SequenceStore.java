@@ -15,9 +15,11 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.SmallCover;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.ReplicaContext;
@@ -530,6 +532,19 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             last = next;
         }
         return of(new Elements(content, again, CausalContext.empty()), content, false);
+    }
+
+    @InternalApi
+    @Override
+    public void listIn(Inventory inventory) {
+        all().spans().stream()
+                .filter(span -> span.units() != null)
+                .forEach(span -> inventory.acceptRun(span.origin(), span.first(), span.last()));
+    }
+
+    @Override
+    public SequenceStore revived(SequenceStore earlier, Revival revival, Reissue events) {
+        return new SequenceRevival(this, earlier, revival, events).elements();
     }
 
     /**

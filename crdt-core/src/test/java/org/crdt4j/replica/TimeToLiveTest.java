@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.codec.Codec;
+import org.crdt4j.codec.Limits;
 import org.crdt4j.counter.CounterMap;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.house.Scale;
@@ -245,12 +247,73 @@ final class TimeToLiveTest {
     }
 
     @Test
-    void notesOfExpiries_areDropped() {
+    void writerThatMissedChanges_keepsWhatItHadAndWasNotRemoved_afterYears() {
+        eu.<String>set("cart/ann").addAll(List.of("tea", "rum"));
+        eu.counter("cart/count").increment(100);
+        Talk.among(eu, us);
+        eu.set("cart/ann").remove("rum");
+        eu.counter("cart/count").increment(10);
+        for (int month = 0; month < 40; month++) {
+            nanos += MONTH.toNanos();
+            eu.expire();
+            eu.tick();
+        }
+        us.set("cart/ann").add("milk");
+        us.counter("cart/count").increment();
+        Talk.among(eu, us);
+        assertEquals(Set.of("tea", "milk"), eu.set("cart/ann").snapshot());
+        assertEquals(111, eu.counter("cart/count").value());
+    }
+
+    @Test
+    void concurrentDeletionByTheApplication_isNotUndoneByAnotherWriter() {
+        Replica asia = builder(3).open();
+        eu.text("cart/note").append("milk ");
+        eu.counter("cart/count").increment(100);
+        Talk.among(eu, us, asia);
+        nanos += MONTH.toNanos();
+        eu.expire();
+        us.text("cart/note").append("eggs");
+        us.counter("cart/count").increment();
+        asia.text("cart/note").clear();
+        asia.counter("cart/count").delete();
+        Talk.among(eu, us);
+        Talk.among(eu, us, asia);
+        assertEquals("eggs", eu.text("cart/note").toString());
+        assertEquals(1, eu.counter("cart/count").value());
+    }
+
+    @Test
+    void objectLargerThanAMessage_isKeptOnce() {
+        Codec small = Codec.standard().with(Limits.defaults().withMaxMessageBytes(20_000));
+        Replica[] all = LongStream.rangeClosed(1, 3)
+                .mapToObj(id -> builder(id).codec(small).open())
+                .toArray(Replica[]::new);
+        Random random = new Random(1);
+        for (int part = 0; part < 100; part++) {
+            all[0].list("cart/list").addAll(random.longs(50).boxed().toList());
+        }
+        Talk.among(all);
+        nanos += MONTH.toNanos();
+        all[0].expire();
+        all[1].list("cart/list").add(1L);
+        all[2].list("cart/list").add(2L);
+        Talk.exchange(all[0], all[1]);
+        Talk.among(all);
+        assertEquals(5_002, all[0].list("cart/list").size());
+    }
+
+    @Test
+    void onlyTheNotesOfExpiries_stay() {
         for (int day = 0; day < 200; day++) {
             eu.set("cart/guest/" + day).add("tea");
             pass(Duration.ofDays(1), eu);
         }
-        assertTrue(eu.state().objects().size() < 12, () -> eu.state().objects().size() + " objects");
+        List<String> others = eu.state().objects().all().stream()
+                .map(entry -> entry.name())
+                .filter(name -> !name.startsWith("\u0000expiries/"))
+                .toList();
+        assertTrue(others.size() < 12, others::toString);
     }
 
     @Test

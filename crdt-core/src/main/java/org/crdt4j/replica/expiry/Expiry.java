@@ -23,6 +23,7 @@ import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.store.ReplicaSettings;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.replica.write.ObjectLookup;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,6 @@ public final class Expiry implements Upkeep {
     /* null if no object has a time to live */
     private final @Nullable Rescue rescue;
 
-    private boolean isOpen;
     private long skewMillis;
     private long pagesDueAt;
     private long lastOwnEvent;
@@ -72,6 +72,7 @@ public final class Expiry implements Upkeep {
     public Expiry(
             ReplicaState state,
             Updates updates,
+            ObjectLookup lookup,
             Listeners listeners,
             Journal journal,
             InstantSource time,
@@ -85,8 +86,10 @@ public final class Expiry implements Upkeep {
         leases = new Leases(state.objects(), updates);
         nested = new NestedLeases(state.objects(), identity, updates);
         contact = new Contact(identity, state.received(), state.counters());
-        log = new ExpiryLog(state.objects(), identity, updates, time);
-        rescue = timesToLive.isEmpty() ? null : new Rescue(state, updates, listeners, log);
+        log = new ExpiryLog(state.objects(), identity, updates, time, Long.MAX_VALUE);
+        rescue = timesToLive.isEmpty()
+                ? null
+                : new Rescue(state, log, new Reviver(identity, updates, lookup, listeners, log));
         lifetimes = timesToLive.entrySet().stream()
                 .map(rule -> new Lifetime(rule.getKey(), rule.getValue(), state.objects(), updates, log, time))
                 .sorted(Comparator.comparingInt((Lifetime each) -> -each.prefix.length())
@@ -104,7 +107,9 @@ public final class Expiry implements Upkeep {
         leases.resume(time.millis(), skewMillis, DotCover.NONE);
         nested.resume(time.millis(), skewMillis, DotCover.NONE);
         changes = 0;
-        isOpen = true;
+        if (rescue != null) {
+            rescue.opened();
+        }
     }
 
     /** Must be called after an import, with the objects that it has changed and the version before. A file may be as old as a storage. */
@@ -116,9 +121,8 @@ public final class Expiry implements Upkeep {
         beforeAnswer();
     }
 
-    /* a journal already has the revivals that followed its deletions */
     private void beforeJoin(ObjectEntry<?, ?, ?> entry) {
-        if (isOpen && rescue != null && lifetimeOf(entry) != null) {
+        if (rescue != null && lifetimeOf(entry) != null) {
             rescue.beforeJoin(entry);
         }
     }
@@ -148,7 +152,7 @@ public final class Expiry implements Upkeep {
             lifetime.changed(entry, now(), isOwnChange(entry));
             changes++;
         } else if (rescue != null && ExpiryLog.isPage(entry)) {
-            rescue.notesChanged();
+            rescue.pageChanged(entry);
         }
     }
 
@@ -179,7 +183,7 @@ public final class Expiry implements Upkeep {
     @Override
     public void afterMessage() {
         if (rescue != null) {
-            rescue.run(now(), grace());
+            rescue.run(now(), takesPart());
         }
     }
 

@@ -4,44 +4,59 @@ package org.crdt4j.replica.expiry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.crdt4j.causality.DotMap;
+import org.crdt4j.causality.DotSet;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Inventory;
+import org.crdt4j.causality.Lineage;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.map.MultiMap;
+import org.crdt4j.replica.expiry.Note.Kind;
 import org.crdt4j.replica.store.LocalIdentity;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.write.Updates;
 
-/** The replicated record of which deletions were expiries, and of who has revived what they removed. */
+/** The replicated notes on what expiries have removed, and on what was copied to bring it back. They contain no elements. */
 final class ExpiryLog {
 
-    /* A page is an internal multimap from the names of objects to notes. Its own name says until when it is kept, so it is deleted whole. */
+    /* A page is an internal multimap from the names of objects to notes, and is deleted as a whole. The name of a page with facts has the
+     * time until which it was written to. The name of a page for version 0.3.0 has the time until which that version keeps it. */
 
-    private static final String PAGES = "\u0000expired/";
-    private static final String AFTER_PAGES = "\u0000expired0";
-    private static final long SHORTEST_MILLIS = Duration.ofHours(1).toMillis();
-    private static final int PAGES_PER_LIFETIME = 4;
+    private static final String PAGES = "\u0000expiries/";
+    private static final String RELEASED_PAGES = "\u0000expired/";
 
-    /** What a note says of its event. */
-    enum Kind {
-        DELETED,
-        REVIVED
-    }
+    private static final long LONGEST_PAGE_MILLIS = Duration.ofDays(7).toMillis();
+    private static final long SHORTEST_RELEASED_MILLIS = Duration.ofHours(1).toMillis();
+    private static final int PAGES_PER_PERIOD = 4;
 
-    /**
-     * A note on one object.
-     *
-     * @param event a version with the one event that has deleted or revived it
-     * @param expired the clock of the object when it expired
-     */
-    record Note(String page, Kind kind, VersionVector event, VersionVector expired) {
+    /** Notes that are about to be written. Each takes one event number. */
+    static final class Entries {
 
-        private String toText() {
-            return kind + " " + event.toText() + " " + expired.toText();
+        private final Map<String, List<Map.Entry<String, Note>>> byPage = new LinkedHashMap<>();
+
+        private void add(String page, String name, Note note) {
+            byPage.computeIfAbsent(page, first -> new ArrayList<>()).add(Map.entry(name, note));
+        }
+
+        int size() {
+            return byPage.values().stream().mapToInt(List::size).sum();
+        }
+
+        /** Passes on the name of each page with the mutator that writes its notes. */
+        void forEachPage(BiConsumer<String, Consumer<MultiMap<String, String>>> action) {
+            byPage.forEach((page, notes) -> action.accept(
+                    page,
+                    map -> notes.forEach(
+                            note -> map.put(note.getKey(), note.getValue().toText()))));
         }
     }
 
@@ -50,95 +65,174 @@ final class ExpiryLog {
     private final Updates updates;
     private final InstantSource time;
 
-    ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, InstantSource time) {
+    /* Long.MAX_VALUE if the notes are never forgotten */
+    private final long keptMillis;
+
+    /* the store of each page whose notes were reported */
+    private final Map<String, DotMap<Object, DotMap<Object, DotSet>>> reported = new HashMap<>();
+
+    ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, InstantSource time, long keptMillis) {
         this.objects = objects;
         this.identity = identity;
         this.updates = updates;
         this.time = time;
+        this.keptMillis = keptMillis;
     }
 
     static boolean isPage(ObjectEntry<?, ?, ?> entry) {
-        return entry.name().startsWith(PAGES);
+        return (entry.name().startsWith(PAGES) || entry.name().startsWith(RELEASED_PAGES))
+                && entry.crdt() instanceof MultiMap<?, ?>;
     }
 
-    /** Deletes objects. The notes come first, so a replica whose version covers a deletion has its note. */
+    static int typeOf(ObjectEntry<?, ?, ?> entry) {
+        return entry.type().name().hashCode();
+    }
+
+    /** Deletes objects. The notes come first, so a replica whose version covers a deletion has its notes. */
     void expire(List<ObjectEntry<?, ?, ?>> entries, long lifetimeMillis) {
-        if (entries.isEmpty()) {
-            return;
-        }
-        long step = Math.max(SHORTEST_MILLIS, lifetimeMillis) / PAGES_PER_LIFETIME;
-        String page = PAGES + (Math.max(0, time.millis()) / step + PAGES_PER_LIFETIME + 1) * step;
-        long event = identity.lastEvent() + entries.size(); // each note and each deletion takes one number
-        List<Map.Entry<String, Note>> notes = new ArrayList<>();
-        for (ObjectEntry<?, ?, ?> entry : entries) {
+        List<List<String>> facts = entries.stream().map(this::contentOf).toList();
+        long step = Math.max(SHORTEST_RELEASED_MILLIS, lifetimeMillis) / PAGES_PER_PERIOD;
+        String releasedPage = RELEASED_PAGES + (Math.max(0, time.millis()) / step + PAGES_PER_PERIOD + 1) * step;
+        String page = currentPage();
+        long event = identity.lastEvent() + facts.stream().mapToInt(List::size).sum() + entries.size();
+        Entries notes = new Entries();
+        for (int index = 0; index < entries.size(); index++) {
+            ObjectEntry<?, ?, ?> entry = entries.get(index);
             VersionVector deletion = VersionVector.of(identity.id(), ++event);
-            notes.add(Map.entry(
-                    entry.name(),
-                    new Note(page, Kind.DELETED, deletion, entry.clock().vector())));
+            VersionVector clock = entry.clock().vector();
+            for (String text : facts.get(index)) {
+                notes.add(page, entry.name(), new Note(Kind.EXPIRED, deletion, clock, typeOf(entry), text));
+            }
+            notes.add(releasedPage, entry.name(), new Note(Kind.DELETED, deletion, clock, 0, ""));
         }
-        write(page, notes);
+        write(notes);
         entries.forEach(updates::delete);
     }
 
-    /** Notes that the latest event of this replica has revived what a deletion removed. */
-    void revived(String name, Note deletion) {
-        VersionVector event = VersionVector.of(identity.id(), identity.lastEvent());
-        write(deletion.page, List.of(Map.entry(name, new Note(deletion.page, Kind.REVIVED, event, deletion.expired))));
+    private List<String> contentOf(ObjectEntry<?, ?, ?> entry) {
+        Inventory inventory = Inventory.of((DotStore<?>) entry.content());
+        Lineage lineage = new Lineage();
+        lineage.add(Lineage.Fate.EXPIRED, inventory.elements());
+        inventory.tallies().forEach(lineage::add);
+        return new Facts(VersionVector.of(identity.id(), 1)).write(lineage);
     }
 
-    private void write(String page, List<Map.Entry<String, Note>> notes) {
-        var type = MultiMap.<String, String>type();
-        ObjectEntry<?, ?, ?> present = objects.get(page);
-        updates.update(
-                present == null ? objects.prepare(page, type) : present.as(type),
-                map -> notes.forEach(
-                        note -> map.put(note.getKey(), note.getValue().toText())));
-    }
-
-    /** Returns the notes of one kind on an object. */
-    List<Note> notes(String name, Kind kind) {
-        List<Note> notes = new ArrayList<>(0);
-        for (ObjectEntry<?, ?, ?> page : objects.between(PAGES, AFTER_PAGES)) {
-            List<?> texts =
-                    page.hold(live -> live instanceof MultiMap<?, ?> map ? List.copyOf(map.get(name)) : List.of());
-            texts.forEach(text -> parse(page.name(), kind, text.toString()).ifPresent(notes::add));
+    /**
+     * Returns the notes of a revival.
+     *
+     * @param event the number of its first event on the object, or of its last note if it does not change the object
+     * @param restored the deletions whose content it brings back, so that replicas of version 0.3.0 do not do the same
+     */
+    Entries revival(String name, int type, Lineage made, long event, List<Note> restored) {
+        VersionVector own = VersionVector.of(identity.id(), event);
+        Entries notes = new Entries();
+        String page = currentPage();
+        for (String text : new Facts(own).write(made)) {
+            notes.add(page, name, new Note(Kind.KEPT, own, VersionVector.empty(), type, text));
+        }
+        for (ObjectEntry<?, ?, ?> released : pages(RELEASED_PAGES)) {
+            notesIn(released, name)
+                    .filter(note -> note.isDeletion()
+                            && restored.stream()
+                                    .anyMatch(deletion -> deletion.event().equals(note.event())))
+                    .map(note -> new Note(Kind.REVIVED, own, note.clock(), 0, ""))
+                    .forEach(note -> notes.add(released.name(), name, note));
         }
         return notes;
     }
 
-    /* a later release may have added other notes */
-    private static Optional<Note> parse(String page, Kind kind, String text) {
-        String[] parts = text.split(" ", -1);
-        try {
-            return parts.length == 3 && parts[0].equals(kind.name())
-                    ? latestEvent(VersionVector.parse(parts[1]))
-                            .map(event -> new Note(page, kind, event, VersionVector.parse(parts[2])))
-                    : Optional.empty();
-        } catch (CorruptDataException malformed) {
-            return Optional.empty();
-        }
+    /** Writes notes with one event for each page. */
+    void write(Entries notes) {
+        var type = MultiMap.<String, String>type();
+        notes.forEachPage((page, mutator) -> {
+            ObjectEntry<?, ?, ?> present = objects.get(page);
+            updates.update(present == null ? objects.prepare(page, type) : present.as(type), mutator);
+        });
     }
 
-    /* The repair after a restore splits the version of an event: the old identity keeps the earlier numbers. */
-    private static Optional<VersionVector> latestEvent(VersionVector version) {
-        return version.origins().stream()
-                .max(Comparator.comparingLong(version::get))
-                .map(origin -> VersionVector.of(origin, version.get(origin)));
+    /* A note explains the notes before it, so it must not be in a page that is dropped before theirs. */
+    private String currentPage() {
+        long step = Math.max(1, Math.min(LONGEST_PAGE_MILLIS, keptMillis / PAGES_PER_PERIOD));
+        long end = (Math.max(0, time.millis()) / step + 1) * step;
+        for (ObjectEntry<?, ?, ?> page : pages(PAGES)) {
+            long other = timeOf(page, PAGES);
+            end = other == Long.MAX_VALUE ? end : Math.max(end, other);
+        }
+        return PAGES + end;
+    }
+
+    /** Returns the notes on an object. Those for version 0.3.0 are left out if another note describes the same event. */
+    List<Note> notes(String name, int type) {
+        List<Note> notes = new ArrayList<>();
+        Map<VersionVector, Note> released = new LinkedHashMap<>();
+        pages(RELEASED_PAGES).forEach(page -> notesIn(page, name).forEach(note -> released.put(note.event(), note)));
+        pages(PAGES)
+                .forEach(page -> notesIn(page, name).forEach(note -> {
+                    released.remove(note.event());
+                    if (note.type() == type) {
+                        notes.add(note);
+                    }
+                }));
+        notes.addAll(released.values());
+        return notes;
+    }
+
+    private static Stream<Note> notesIn(ObjectEntry<?, ?, ?> page, String name) {
+        DotMap<Object, DotSet> texts = storeOf(page).get(name);
+        return texts == null ? Stream.empty() : texts.keys().stream().flatMap(text -> Note.parse(text).stream());
+    }
+
+    /** Passes on the notes of a page that were not passed on before, each with the name of its object. */
+    void report(ObjectEntry<?, ?, ?> page, BiConsumer<String, Note> action) {
+        DotMap<Object, DotMap<Object, DotSet>> store = storeOf(page);
+        var before = store.isEmpty() ? reported.remove(page.name()) : reported.put(page.name(), store);
+        (before == null ? store.bottom() : before).forEachDifference(store, (name, was, is) -> {
+            if (is != null) {
+                (was == null ? is.bottom() : was).forEachDifference(is, (text, old, added) -> {
+                    if (old == null) {
+                        Note.parse(text).ifPresent(note -> action.accept(name.toString(), note));
+                    }
+                });
+            }
+        });
+    }
+
+    /** Does the same for all pages. */
+    void reportAll(BiConsumer<String, Note> action) {
+        Stream.of(PAGES, RELEASED_PAGES).forEach(prefix -> pages(prefix).forEach(page -> report(page, action)));
+    }
+
+    @SuppressWarnings("unchecked") // the store of a multimap
+    private static DotMap<Object, DotMap<Object, DotSet>> storeOf(ObjectEntry<?, ?, ?> page) {
+        return (DotMap<Object, DotMap<Object, DotSet>>) page.content();
+    }
+
+    private Collection<ObjectEntry<?, ?, ?>> pages(String prefix) {
+        return objects.between(prefix, prefix + Character.MAX_VALUE).stream()
+                .filter(ExpiryLog::isPage)
+                .toList();
     }
 
     /** Deletes the pages whose time is over. */
     void dropOldPages() {
-        objects.between(PAGES, AFTER_PAGES).stream()
-                .filter(page -> page.crdt() instanceof MultiMap<?, ?> && !page.isEmpty() && isOver(page.name()))
-                .toList()
+        drop(RELEASED_PAGES, time.millis());
+        if (keptMillis != Long.MAX_VALUE) {
+            drop(PAGES, Math.max(0, time.millis()) - keptMillis);
+        }
+    }
+
+    private void drop(String prefix, long untilMillis) {
+        pages(prefix).stream()
+                .filter(page -> !page.isEmpty() && timeOf(page, prefix) <= untilMillis)
                 .forEach(updates::delete);
     }
 
-    private boolean isOver(String page) {
+    /* returns Long.MAX_VALUE for a page of a later release */
+    private static long timeOf(ObjectEntry<?, ?, ?> page, String prefix) {
         try {
-            return Long.parseLong(page.substring(PAGES.length())) <= time.millis();
+            return Long.parseLong(page.name().substring(prefix.length()));
         } catch (NumberFormatException ofALaterRelease) {
-            return false;
+            return Long.MAX_VALUE;
         }
     }
 }

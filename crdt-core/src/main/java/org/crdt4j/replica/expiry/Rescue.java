@@ -1,204 +1,194 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.crdt4j.causality.DotStore;
-import org.crdt4j.causality.ReplicaId;
-import org.crdt4j.causality.Revival;
 import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.replica.expiry.ExpiryLog.Kind;
-import org.crdt4j.replica.expiry.ExpiryLog.Note;
-import org.crdt4j.replica.listen.Listeners;
 import org.crdt4j.replica.store.DottedEntry;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
-import org.crdt4j.replica.write.Updates;
+import org.jspecify.annotations.Nullable;
 
-/** Brings back the content of objects that another replica has expired without knowing a change of this one. */
+/** Notices when notes of the {@link ExpiryLog} concern an object here, and keeps the object's earlier state until it can act on them. */
 final class Rescue {
 
-    /* The writer is the one replica that is sure to have both the old content and the reason to keep it when the deletion arrives. So it keeps
-     * the store from before each join until it knows whether that was an expiry. Of several writers that know of each other, the least identity
-     * acts at once and the others only if it does not. If two have acted after all, the greater one takes its counts back. */
+    /* Only a writer can tell that its change was concurrent with an expiry, and it still has the content when the deletion arrives. The rows
+     * of an answer arrive in any order, so it keeps the store from before each join until its version covers the join. Then it has the
+     * notes of all events on the object. */
 
-    private static final int STORES_PER_OBJECT = 64;
-    private static final int MAX_REVIVED = 4_096;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /* an object whose clock stays ahead of the version, because an event was lost with its author, must not collect stores without end */
+    private static final int MOST_STORES = 64;
 
-    /* more undecided objects than these are not visited after each message of a long answer */
+    /* more waiting objects than these are visited only at intervals during a long answer */
     private static final int FEW = 256;
+    private static final long NANOS_BETWEEN_VISITS = TimeUnit.SECONDS.toNanos(2);
 
-    /* an object before a join, and the replica's version then */
-    private record Before(DotStore<?> store, VersionVector clock, VersionVector version) {
+    private record Key(String name, int type) {}
 
-        boolean reflects(VersionVector events) {
-            return clock.covers(events) || clock.join(version).covers(events);
-        }
-    }
-
-    private record Due(Before before, Note deletion, long at) {}
-
-    private record Revived(Due due, Revival revival, ReplicaId by) {}
+    /* the earlier states of an object, the oldest first, and the notes on it that were not acted on yet */
+    private record Waiting(List<Before> states, List<Note> notes) {}
 
     private final ReplicaState state;
-    private final Updates updates;
-    private final Listeners listeners;
     private final ExpiryLog log;
+    private final Reviver reviver;
+    private final Map<Key, Waiting> waiting = new LinkedHashMap<>();
+    private boolean isOpen;
+    private long visitedAt;
 
-    /* the latest store first */
-    private final Map<ObjectEntry<?, ?, ?>, Deque<Before>> undecided = new LinkedHashMap<>();
-    private final Map<ObjectEntry<?, ?, ?>, Due> due = new LinkedHashMap<>();
-    private final Map<ObjectEntry<?, ?, ?>, Revived> revived = new LinkedHashMap<>();
-    private boolean hasNewNotes;
-    private long decidedAt;
-
-    Rescue(ReplicaState state, Updates updates, Listeners listeners, ExpiryLog log) {
+    Rescue(ReplicaState state, ExpiryLog log, Reviver reviver) {
         this.state = state;
-        this.updates = updates;
-        this.listeners = listeners;
         this.log = log;
+        this.reviver = reviver;
     }
 
-    /** Must be called before an object with a time to live is joined. */
+    private Waiting waitingFor(Key key) {
+        return waiting.computeIfAbsent(key, first -> new Waiting(new ArrayList<>(1), new ArrayList<>(0)));
+    }
+
+    /** Must be called before an object with a time to live is joined, also during recovery. */
     void beforeJoin(ObjectEntry<?, ?, ?> entry) {
-        if (entry instanceof DottedEntry<?, ?, ?> && entry.clock().max(state.id()) > 0 && !entry.isEmpty()) {
-            Deque<Before> stores = undecided.computeIfAbsent(entry, first -> new ArrayDeque<>(1));
-            if (stores.size() == STORES_PER_OBJECT) {
-                stores.removeLast();
-            }
-            stores.addFirst(
-                    new Before((DotStore<?>) entry.content(), entry.clock().vector(), state.version()));
-        }
-    }
-
-    void notesChanged() {
-        hasNewNotes = true;
-    }
-
-    /** Does what is due; the grace keeps the writers apart that wait for another one. */
-    void run(long now, long grace) {
-        if (!undecided.isEmpty()
-                && (undecided.size() <= FEW || state.beyond().isEmpty() || now - decidedAt >= PATIENCE_NANOS)) {
-            decidedAt = now;
-            undecided.entrySet().removeIf(each -> decide(each.getKey(), each.getValue(), now, grace));
-        }
-        if (!due.isEmpty()) {
-            due.entrySet().stream()
-                    .filter(each -> each.getValue().at <= now)
-                    .map(Map.Entry::getKey)
-                    .toList()
-                    .forEach(entry -> revive(entry, due.remove(entry)));
-        }
-        if (hasNewNotes) {
-            hasNewNotes = false;
-            revived.entrySet().removeIf(each -> settle(each.getKey(), each.getValue()));
-        }
-    }
-
-    /* returns false if a note or the end of an answer may still come */
-    private boolean decide(ObjectEntry<?, ?, ?> entry, Deque<Before> stores, long now, long grace) {
         VersionVector clock = entry.clock().vector();
-        if (!state.version().covers(clock)) {
-            return false;
+        if (entry instanceof DottedEntry<?, ?, ?> dotted
+                && clock.origins().stream()
+                        .anyMatch(origin -> origin.id() == state.id().id())) {
+            List<Before> states = waitingFor(new Key(entry.name(), ExpiryLog.typeOf(entry))).states;
+            if (!isOpen && isSettled(entry)) {
+                states.clear(); // the journal has what was concluded from them
+            } else if (states.size() == MOST_STORES) {
+                states.remove(1);
+            }
+            states.add(new Before(
+                    dotted.hold(live -> live.frozenStore()),
+                    clock,
+                    state.version().join(entry.floor()),
+                    !isOpen));
         }
-        List<Note> deletions = log.notes(entry.name(), Kind.DELETED);
-        Due first = null; // several replicas may have deleted the object
-        for (Before before : stores) {
-            for (Note deletion : deletions) {
-                boolean isMissed = !hasExpired(before, deletion, deletions) && isConcurrent(before, deletion);
-                boolean hasArrived = state.version().covers(deletion.event());
-                if (isMissed && !hasArrived && clock.equals(before.clock)) {
-                    return false; // a scan removes content before its end brings the event
-                }
-                if (isMissed && hasArrived && (first == null || first.before.reflects(deletion.event()))) {
-                    first = new Due(before, deletion, isFirst(before, deletion) ? now : now + PATIENCE_NANOS + grace);
-                }
+    }
+
+    /** Must be called after recovery. The replica may have stopped before it acted on the last notes. */
+    void opened() {
+        log.reportAll((name, note) -> {
+            if (!note.isDeletion()
+                    || !hasArrived(note)
+                    || keysOf(name, note).stream().anyMatch(waiting::containsKey)) {
+                noted(name, note);
+            }
+        });
+        isOpen = true;
+    }
+
+    /** Must be called after each change of a page of the log. */
+    void pageChanged(ObjectEntry<?, ?, ?> page) {
+        if (isOpen) {
+            log.report(page, this::noted);
+        }
+    }
+
+    private void noted(String name, Note note) {
+        for (Key key : keysOf(name, note)) {
+            Waiting object = waitingFor(key);
+            object.notes.add(note);
+            if (isOpen && object.states.isEmpty() && !state.objects().hasEntry(name)) {
+                /* the application may have deleted the object here, so long ago that it was dropped */
+                object.states.add(new Before(null, VersionVector.empty(), state.version(), false));
             }
         }
-        if (first != null) {
-            due.putIfAbsent(entry, first);
-        }
-        return true;
     }
 
-    /* by this deletion, or by another one of the same content, such as this replica's own */
-    private static boolean hasExpired(Before before, Note deletion, List<Note> all) {
-        return all.stream()
-                .anyMatch(other -> other.expired().covers(deletion.expired()) && before.reflects(other.event()));
+    private List<Key> keysOf(String name, Note note) {
+        return note.hasFacts()
+                ? List.of(new Key(name, note.type()))
+                : state.objects().named(name).stream()
+                        .map(entry -> new Key(name, ExpiryLog.typeOf(entry)))
+                        .toList();
     }
 
-    /* A replica that lacked changes of the expired object could bring back what these have removed. */
-    private boolean isConcurrent(Before before, Note deletion) {
-        return before.clock.get(state.id()) > deletion.expired().get(state.id()) && before.reflects(deletion.expired());
-    }
-
-    private boolean isFirst(Before before, Note deletion) {
-        return before.clock.origins().stream()
-                .noneMatch(writer -> writer.compareTo(state.id()) < 0
-                        && before.clock.get(writer) > deletion.expired().get(writer));
-    }
-
-    private void revive(ObjectEntry<?, ?, ?> entry, Due what) {
-        if (!state.objects().contains(entry) || !revivers(entry, what).isEmpty() || isEmptiedSince(entry, what)) {
+    /** Acts on the notes whose events have arrived. A replica that must not make events keeps them for later. */
+    void run(long now, boolean mayWrite) {
+        if (waiting.isEmpty()
+                || (waiting.size() > FEW && !state.beyond().isEmpty() && now - visitedAt < NANOS_BETWEEN_VISITS)) {
             return;
         }
-        Revival revival = new Revival(what.deletion.expired(), state.id());
-        long eventBefore = state.identity().lastEvent();
-        apply(entry, what, revival);
-        if (state.identity().lastEvent() > eventBefore) {
-            log.revived(entry.name(), what.deletion);
-        }
-        if (revival.hasCounted()) {
-            revived.put(entry, new Revived(what, revival, state.id()));
-            if (revived.size() > MAX_REVIVED) {
-                revived.remove(revived.keySet().iterator().next());
+        visitedAt = now;
+        for (Key key : List.copyOf(waiting.keySet())) {
+            ObjectEntry<?, ?, ?> entry = find(key);
+            if (entry == null || isSettled(entry)) {
+                visit(key, entry, mayWrite);
             }
         }
     }
 
-    /* the application has seen the concurrent change, and has deleted it too */
-    private boolean isEmptiedSince(ObjectEntry<?, ?, ?> entry, Due what) {
-        VersionVector known = log.notes(entry.name(), Kind.DELETED).stream()
-                .map(Note::event)
-                .reduce(what.before.clock.join(what.before.version), VersionVector::join);
-        return !known.covers(entry.clock().vector()) && entry.hold(live -> ((CausalCrdt<?, ?>) live).isVacant());
-    }
-
-    private List<ReplicaId> revivers(ObjectEntry<?, ?, ?> entry, Due what) {
-        return log.notes(entry.name(), Kind.REVIVED).stream()
-                .filter(note -> note.expired().equals(what.deletion.expired()))
-                .map(note -> note.event().origins().get(0))
+    private void visit(Key key, @Nullable ObjectEntry<?, ?, ?> entry, boolean mayWrite) {
+        Waiting object = waitingFor(key);
+        List<Note> arrived = object.notes.stream().filter(this::hasArrived).toList();
+        List<Before> states = lastBefore(arrived, object.states).stream()
+                .map(before -> isOutdated(before, arrived) ? Before.UNKNOWN : before)
+                .filter(before -> (entry == null || entry instanceof DottedEntry<?, ?, ?>)
+                        && arrived.stream().anyMatch(note -> matters(note, before)))
                 .toList();
-    }
-
-    /* returns false while another replica may still turn out to have done the same */
-    private boolean settle(ObjectEntry<?, ?, ?> entry, Revived own) {
-        List<ReplicaId> revivers = revivers(entry, own.due);
-        if (revivers.isEmpty() || !own.by.equals(state.id()) || !state.objects().contains(entry)) {
-            return true;
+        if (!states.isEmpty() && !mayWrite) {
+            return;
         }
-        boolean isSecond = revivers.stream().anyMatch(other -> other.compareTo(own.by) < 0);
-        if (isSecond) {
-            apply(entry, own.due, own.revival.takingBack());
+        object.notes.removeIf(this::hasArrived);
+        if (object.notes.isEmpty()) {
+            waiting.remove(key);
+        } else if (!arrived.isEmpty()) {
+            object.states.clear();
         }
-        return isSecond;
+        for (Before before : states) {
+            List<Note> notes = log.notes(key.name, key.type).stream()
+                    .filter(this::hasArrived)
+                    .toList();
+            reviver.act(key.name, key.type, (DottedEntry<?, ?, ?>) entry, notes, before);
+        }
     }
 
-    private void apply(ObjectEntry<?, ?, ?> entry, Due what, Revival revival) {
-        updates.update(entry, live -> {
-            listeners.changesAreLocal(false); // an editor has not made these changes, and has to show them
-            revive((CausalCrdt<?, ?>) live, what.before.store, revival);
-        });
+    /* Returns the last state before the event of each note. The latest comes first, since it knows the most removals of the application. */
+    private static List<Before> lastBefore(List<Note> notes, List<Before> states) {
+        List<Before> selected = new ArrayList<>(1);
+        for (int index = states.size() - 1; index >= 0; index--) {
+            Before before = states.get(index);
+            Before next = index + 1 < states.size() ? states.get(index + 1) : null;
+            if (notes.stream().anyMatch(note -> !before.reflects(note) && (next == null || next.reflects(note)))) {
+                selected.add(before);
+            }
+        }
+        return selected.isEmpty() ? List.of(Before.UNKNOWN) : selected;
     }
 
-    @SuppressWarnings("unchecked") // it is an earlier store of this object
-    private static <S extends DotStore<S>> void revive(CausalCrdt<S, ?> live, DotStore<?> earlier, Revival revival) {
-        live.revive((S) earlier, revival);
+    /* returns whether this replica had drawn its conclusions from a state before it restarted */
+    private boolean isOutdated(Before before, List<Note> notes) {
+        return before.isRecovered()
+                && notes.stream()
+                        .anyMatch(note -> !note.isDeletion()
+                                && note.author().id() == state.id().id()
+                                && !before.reflects(note));
+    }
+
+    /* Nearly all expiries have seen every change of the object. They are recognised without reading its other notes. */
+    private static boolean matters(Note note, Before before) {
+        return !note.isDeletion()
+                || (before != Before.UNKNOWN
+                        && !before.reflects(note)
+                        && (before.store() == null || !note.clock().covers(before.clock())));
+    }
+
+    private boolean hasArrived(Note note) {
+        return state.version().covers(note.event());
+    }
+
+    /* A scan removes content before its end brings the events, and raises the floor meanwhile. */
+    private boolean isSettled(ObjectEntry<?, ?, ?> entry) {
+        return state.version().covers(entry.clock().vector()) && entry.floor().isEmpty();
+    }
+
+    private @Nullable ObjectEntry<?, ?, ?> find(Key key) {
+        return state.objects().named(key.name).stream()
+                .filter(entry -> ExpiryLog.typeOf(entry) == key.type)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -10,9 +10,10 @@
  * <ul>
  *   <li>What expires is removed by an ordinary event, which takes away only what was seen here. So it is stored, reaches replicas of any
  *       release, may be made at several replicas, and spares concurrent writes.
- *   <li>A replica whose change the deletion had not seen writes the rest again: {@code Rescue}, told by the {@code ExpiryLog} which deletions were
- *       expiries. Waiting for all replicas instead would let one silent replica stop all expiry. The price: a note for each expired object,
- *       and a moment in which only the change shows. {@code Contact} makes that rare.
+ *   <li>A replica whose change the deletion had not seen copies the expired content. The {@code ExpiryLog} notes what has expired and what was
+ *       copied. {@code Rescue} notices new notes, a {@code Verdict} draws the conclusions, and the {@code Reviver} carries them out.
+ *   <li>Of several copies of an element, every replica keeps the same one. It only removes the others, so it may do that any number of times.
+ *   <li>Notes are written before or with their event, so a replica whose version covers an object's clock has all notes on the object.
  *   <li>The author of the last write removes it on time. Every other replica waits for a grace of its own, so that few make the same event.
  *   <li>A running replica measures time by its monotonic clock. The wall clock only tells the age of data that it finds: by the time of a
  *       stored or imported write for leases, and by {@code Ages} for objects, most of which have no times.
