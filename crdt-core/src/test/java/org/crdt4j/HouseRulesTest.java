@@ -81,6 +81,7 @@ final class HouseRulesTest {
             "CatchUp",
             "Divergence",
             "Explanation",
+            "LateChange",
             "LocalEvent",
             "ObjectChange",
             "Reaction",

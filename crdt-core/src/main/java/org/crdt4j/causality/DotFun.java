@@ -252,6 +252,22 @@ public final class DotFun<V> implements DotStore<DotFun<V>> {
         return lost.isEmpty() ? empty() : of(copies, lost);
     }
 
+    /* An old write that meets no other one may have met a removal that is forgotten. */
+    @InternalApi
+    @Override
+    public boolean needsForgotten(DotFun<V> present, DotCover seen, Forgotten forgotten) {
+        for (int index = 0; index < size() && present.isEmpty(); index++) {
+            if (value(index) instanceof Stamped<?> write
+                    && write.value() != null
+                    && !write.time().equals(HybridTimestamp.ZERO) // the notices of a rich text have no time
+                    && forgotten.isAfter(write.time())
+                    && !seen.covers(dot(index))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     @SuppressWarnings("unchecked")
     public DotFun<V> retimed(Retiming writes) {

@@ -539,6 +539,17 @@ public abstract sealed class DotMap<K, S extends DotStore<S>> implements DotStor
         return keys.isEmpty() ? empty() : of(keys, stores, true);
     }
 
+    @InternalApi
+    @Override
+    public final boolean needsForgotten(DotMap<K, S> present, DotCover seen, Forgotten forgotten) {
+        boolean[] isNeeded = {false};
+        forEach((key, store) -> {
+            S mine = present.get(key);
+            isNeeded[0] |= store.needsForgotten(mine == null ? store.bottom() : mine, seen, forgotten);
+        });
+        return isNeeded[0];
+    }
+
     @Override
     public abstract DotMap<K, S> since(DotCover seen);
 

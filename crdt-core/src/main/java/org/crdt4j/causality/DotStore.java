@@ -163,6 +163,17 @@ public interface DotStore<S extends DotStore<S>> {
     }
 
     /**
+     * Returns whether this store, which arrives from a peer, has a new change whose result may depend on a forgotten trace.
+     *
+     * @param present the store that it is about to be joined into
+     * @param seen what the receiving side has seen
+     */
+    @InternalApi
+    default boolean needsForgotten(S present, DotCover seen, Forgotten forgotten) {
+        return false;
+    }
+
+    /**
      * Returns this store with its own type.
      *
      * @return this object

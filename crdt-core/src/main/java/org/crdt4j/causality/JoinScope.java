@@ -17,6 +17,7 @@ public final class JoinScope {
     private boolean isMendingRequested;
     private @Nullable DotCover stateSeen;
     private boolean isOfWholeState;
+    private boolean hasForgotten;
 
     /**
      * Creates a scope.
@@ -84,6 +85,18 @@ public final class JoinScope {
     @InternalApi
     public void offerMending() {
         outermost = this;
+    }
+
+    /** Declares that some replica forgets old traces, so that a missing count may have been forgotten. */
+    @InternalApi
+    public void declareForgotten() {
+        hasForgotten = true;
+    }
+
+    /** Returns whether a replica is joining, and knows that some replica forgets old traces. */
+    @InternalApi
+    public boolean hasForgotten() {
+        return outermost != null && outermost.hasForgotten;
     }
 
     /** Declares that the other side is the state of a peer, see {@link #stateSeen} and {@link #isOfWholeState}. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import org.crdt4j.causality.Dot;
+import org.crdt4j.causality.Forgotten;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -399,7 +401,12 @@ public final class CountStore implements DotStore<CountStore> {
             return their == null || their.isSeenBy(scope.mine()) ? null : their;
         }
         if (their == null) {
-            return mine.isSeenBy(scope.theirs()) ? null : mine;
+            if (mine.isSeenBy(scope.theirs())) {
+                return null;
+            } else if (scope.hasForgotten() && mine.resetEvent > 0 && scope.theirs().covers(mine.origin, mine.birth)) {
+                scope.requestMending(); // the other side has forgotten the reset, and will count the whole total
+            }
+            return mine;
         }
         return mine.join(their);
     }
@@ -432,6 +439,15 @@ public final class CountStore implements DotStore<CountStore> {
     }
 
     /** Always includes entries that were reset, since a reset has no dot that shows whether the peer has it. */
+    /* An entry that goes on although it is no longer here brings back the total that was reset. */
+    @Override
+    public boolean needsForgotten(CountStore present, DotCover seen, Forgotten forgotten) {
+        return stream()
+                .anyMatch(entry -> forgotten.events().covers(entry.origin, entry.birth)
+                        && !seen.covers(entry.origin, entry.event)
+                        && present.entryOf(entry.origin) == null);
+    }
+
     @Override
     public CountStore since(DotCover seen) {
         return keeping(stream()
@@ -462,6 +478,18 @@ public final class CountStore implements DotStore<CountStore> {
         return withoutZeros(entry -> true).removed();
     }
 
+    /** Returns the entries that have gone on after a reset, and whose latest event some test selects. */
+    CountStore continuedAfterReset(Predicate<Dot> test) {
+        return of(stream()
+                .filter(entry -> entry.resetEvent > 0 && !entry.isZero() && test.test(new Dot(entry.origin, entry.event)))
+                .toList());
+    }
+
+    /** Returns the context of an event that sends this store again. */
+    CausalContext contextOfRepetition(ReplicaContext surroundings) {
+        return CausalContext.of(this).join(CausalContext.of(surroundings.nextDot()));
+    }
+
     /**
      * Returns this store without entries that count 0.
      *
@@ -481,16 +509,25 @@ public final class CountStore implements DotStore<CountStore> {
     }
 
     /* A reset has a dot, but the mark does not contain it. So a reset is only known to be stable if all events are that the object had with it.
-     * A replica that has not seen it would continue from its old total, so the entry of one that is left out stays. Nothing else does
-     * harm to such a replica: it takes a dropped entry as removed. */
+     * Only the entry's own replica needs it, since it would continue from its old total if it had not seen the reset. Every other replica
+     * takes a dropped entry as removed. So dropping changes no value once that replica has confirmed the reset. */
     static Predicate<Entry> droppable(ReplicaContext surroundings, Stability stability) {
         CausalContext seen = surroundings.context().snapshot();
         boolean isAllStable = covers(stability.seenByActive(), seen);
-        boolean isSeenByAll = isAllStable && covers(stability.seenByAll(), seen);
+        boolean isSeenByAll = !stability.keepsTraces() && isAllStable && covers(stability.seenByAll(), seen);
         Predicate<Entry> isStable = entry -> isSeenByAll
                 || (stability.isFinal() && entry.origin.equals(surroundings.replica()))
                 || (!stability.isLeftOut(entry.origin)
                         && (isAllStable || stability.isSettled(entry.origin, entry.event)));
+        if (stability.isByAge()) {
+            return entry -> {
+                if (isStable.test(entry)) {
+                    stability.discard(entry.origin, entry.birth);
+                    stability.discard(entry.origin, entry.event);
+                }
+                return false;
+            };
+        }
         return entry -> isStable.test(entry) && !stability.reserve().keepsCount(entry.origin, entry.birth);
     }
 

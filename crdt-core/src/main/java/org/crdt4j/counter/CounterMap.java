@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import java.util.LinkedHashMap;
+import org.crdt4j.causality.Dot;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Objects;
@@ -252,6 +254,32 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     protected DotMap<K, CountStore> compact(DotMap<K, CountStore> present, Stability stability, Owner editor) {
         Predicate<CountStore.Entry> droppable = CountStore.droppable(replicaContext(), stability);
         return stability.compactRows(present, editor, (key, counts) -> counts.withoutZeros(droppable));
+    }
+
+    @InternalApi
+    @Override
+    public boolean needsMending() {
+        return replicaContext().hasForgotten() && !continuedAfterReset(any -> true).isEmpty();
+    }
+
+    /** Sends the resets again that other replicas have forgotten while this one went on counting. */
+    @InternalApi
+    @Override
+    public void mend(Predicate<Dot> isOwn) {
+        continuedAfterReset(isOwn)
+                .forEach((key, again) ->
+                        commit(store(), DotMap.touching(key, again), again.contextOfRepetition(replicaContext())));
+    }
+
+    private Map<K, CountStore> continuedAfterReset(Predicate<Dot> test) {
+        Map<K, CountStore> continued = new LinkedHashMap<>();
+        store().forEach((key, counts) -> {
+            CountStore entries = counts.continuedAfterReset(test);
+            if (!entries.isEmpty()) {
+                continued.put(key, entries);
+            }
+        });
+        return continued;
     }
 
     private void compare(

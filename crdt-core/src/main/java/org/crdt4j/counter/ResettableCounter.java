@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
+import java.util.function.Predicate;
+import org.crdt4j.causality.Dot;
 import java.math.BigInteger;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
@@ -152,6 +154,22 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @Override
     protected CountStore compact(CountStore present, Stability stability, Owner editor) {
         return present.withoutZeros(CountStore.droppable(replicaContext(), stability));
+    }
+
+    @InternalApi
+    @Override
+    public boolean needsMending() {
+        return replicaContext().hasForgotten() && !store().continuedAfterReset(any -> true).isEmpty();
+    }
+
+    /** Sends the resets again that other replicas have forgotten while this one went on counting. */
+    @InternalApi
+    @Override
+    public void mend(Predicate<Dot> isOwn) {
+        CountStore again = store().continuedAfterReset(isOwn);
+        if (!again.isEmpty()) {
+            commit(store(), again, again.contextOfRepetition(replicaContext()));
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.crdt4j.causality.Forgotten;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -192,6 +193,12 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         return join(state, scope);
     }
 
+    /** Returns whether the store of a peer, which is not joined yet, has a change whose result may depend on a forgotten trace. */
+    @InternalApi
+    public final boolean needsForgotten(S arriving, Forgotten forgotten) {
+        return arriving.needsForgotten(store, replicaContext.seen(), forgotten);
+    }
+
     /**
      * Starts with a store that was built elsewhere, in constant time whatever its size. Joining the store has the same result.
      *
@@ -217,6 +224,9 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
     private boolean join(Causal<S> delta, JoinScope scope) {
         if (replicaContext instanceof Tentative) {
             scope.offerMending();
+        }
+        if (replicaContext.hasForgotten()) {
+            scope.declareForgotten();
         }
         AtomicReference<@Nullable C> deferred = isObserved() ? new AtomicReference<>() : null;
         changeOfJoin = deferred;
@@ -505,10 +515,10 @@ public abstract class CausalCrdt<S extends DotStore<S>, C> implements Crdt<Causa
         store = compact(store, stability, owner());
     }
 
-    /** Like the other form, for a type that need not wait for the replicas that are left out, or that works in portions. */
+    /** Like the other form, for a type that can drop more than that, or that works in portions. */
     @InternalApi
     protected S compact(S present, Stability stability, Owner editor) {
-        return compact(present, stability.seenByAll(), editor);
+        return stability.keepsTraces() ? present : compact(present, stability.seenByAll(), editor);
     }
 
     /** Asks the replica to call {@link #mend}, on the outermost object. */

@@ -61,10 +61,12 @@ public interface Crdt<D extends Delta<D>, C> {
      */
     void compact(VersionVector stable);
 
-    /** Compacts as far as is safe although some replicas are left out. By default it waits for them. */
+    /** Compacts as far as a replica allows. By default it does nothing while traces are kept, and otherwise waits for all known replicas. */
     @InternalApi
     default void compact(Stability stability) {
-        compact(stability.seenByAll());
+        if (!stability.keepsTraces()) {
+            compact(stability.seenByAll());
+        }
     }
 
     /**

@@ -154,6 +154,9 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         Objects.requireNonNull(time, "time");
         checkOrder(key, time);
         replicaContext().noteOwnTime();
+        if (value != null && replicaContext().hasForgotten() && store().get(key) == null) {
+            replicaContext().noteUnopposedWrite(time);
+        }
         return writeAt(key, time, value);
     }
 
@@ -293,7 +296,7 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
     protected final DotMap<K, DotFun<Stamped<V>>> compact(
             DotMap<K, DotFun<Stamped<V>>> present, Stability stability, Owner editor) {
         int rows = present.size();
-        if (rows == TimedWrites.present(present)) {
+        if (rows == TimedWrites.present(present) || !stability.mayForgetRemovals()) {
             return present;
         }
         DotMap<K, DotFun<Stamped<V>>> smaller = stability.compactRows(
@@ -304,9 +307,10 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         return smaller;
     }
 
-    /* A replica that is left out may have an older put of the key, which only the removal can overrule. */
+    /* Any replica may have an older put of the key, which only the removal can overrule. */
     private boolean forget(DotFun<Stamped<V>> writes, Stability stability) {
-        if (!LastWriterWins.isForgettable(writes, stability.seenByAll())) {
+        VersionVector stable = stability.isByAgeAlone() ? stability.seenByActive() : stability.seenByAll();
+        if (!LastWriterWins.isForgettable(writes, stable)) {
             return false;
         }
         HybridTimestamp time = LastWriterWins.latest(writes);
@@ -324,6 +328,9 @@ public abstract class LastWriterWinsCrdt<K, V, C> extends CausalCrdt<DotMap<K, D
         }
         if (isPromised) {
             forgottenUntil = forgottenUntil.max(time);
+        } else if (stability.isByAge()) {
+            writes.forEachDot(stability::discard);
+            return false;
         }
         return true;
     }

@@ -76,6 +76,16 @@ public interface ReplicaContext extends EventSource {
     @InternalApi
     default void noteOwnTime() {}
 
+    /** Records a write with a time of its own for a key that has neither a value nor a removal here. */
+    @InternalApi
+    default void noteUnopposedWrite(HybridTimestamp time) {}
+
+    /** Returns whether some replica is known to forget the traces of removed data by their age. */
+    @InternalApi
+    default boolean hasForgotten() {
+        return false;
+    }
+
     /**
      * Returns the time for a new write.
      *

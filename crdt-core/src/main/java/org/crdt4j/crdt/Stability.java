@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
+import org.jspecify.annotations.Nullable;
+import org.crdt4j.causality.CausalContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -15,9 +17,16 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 
 /**
- * What a replica knows of the others when it compacts an object. A replica that has been silent for long, or was retired, is <em>left
- * out</em>. It may still return with changes of its own, so a type uses {@link #seenByActive} only for what it can drop without harm to
- * such a replica, and {@link #seenByAll} for the rest.
+ * What a replica allows an object to drop when it compacts it. There are three cases:
+ *
+ * <ul>
+ *   <li>By default it {@linkplain #keepsTraces keeps all traces} that a late change could need, since any replica or file may still bring one.
+ *   <li>If the application has chosen to forget, traces are dropped {@linkplain #isByAge by their age}.
+ *   <li>Otherwise the caller has promised that the versions are stable.
+ * </ul>
+ *
+ * <p>A replica that has been silent for long, or was retired, is <em>left out</em>. It may still return with changes of its own, so a type
+ * uses {@link #seenByActive} only for what it can drop without losing these, and {@link #seenByAll} for the rest.
  */
 @InternalApi
 public final class Stability {
@@ -30,6 +39,8 @@ public final class Stability {
     private final boolean isRenumbered;
     private final Releases releases;
     private final Sweep sweep;
+    private final boolean keepsTraces;
+    private final @Nullable OldTraces old;
 
     private enum Releases {
         UNKNOWN,
@@ -45,7 +56,11 @@ public final class Stability {
             boolean hasOwnTimes,
             boolean isRenumbered,
             Releases releases,
-            Sweep sweep) {
+            Sweep sweep,
+            boolean keepsTraces,
+            @Nullable OldTraces old) {
+        this.keepsTraces = keepsTraces;
+        this.old = old;
         this.seenByAll = Objects.requireNonNull(seenByAll, "seenByAll");
         this.seenByActive = seenByActive.join(seenByAll);
         this.leftOut = Objects.requireNonNull(leftOut, "isLeftOut");
@@ -71,7 +86,51 @@ public final class Stability {
                 false,
                 false,
                 Releases.UNKNOWN,
-                Sweep.whole());
+                Sweep.whole(),
+ false,
+ null);
+    }
+
+    /**
+     * Returns the same for dropping only what can change no value. A replica counts as left out unless it has itself confirmed that it has
+     * {@link #seenByActive}.
+     */
+    public Stability keepingTraces(Predicate<ReplicaId> hasConfirmed) {
+        return new Stability(
+                seenByAll, seenByActive, hasConfirmed.negate(), watermark, hasOwnTimes, isRenumbered, releases, sweep, true, null);
+    }
+
+    /** Returns whether all traces stay that a change of any replica or file could need. */
+    public boolean keepsTraces() {
+        return keepsTraces;
+    }
+
+    /** Returns the same for forgetting by age. {@link #seenByActive} has to be the events that are old enough. */
+    public Stability byAge(OldTraces traces) {
+        return new Stability(
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, releases, sweep, false, traces);
+    }
+
+    /** Returns whether traces are dropped by their age. */
+    public boolean isByAge() {
+        return old != null;
+    }
+
+    /** Returns whether traces are dropped by their age even if a known replica has not seen the removal. */
+    public boolean isByAgeAlone() {
+        return old != null && old.isByAgeAlone();
+    }
+
+    /** Returns those of some traces that are old enough, and records the age of the others. None unless {@link #isByAge}. */
+    public CausalContext oldAmong(CausalContext traces) {
+        return old == null ? CausalContext.empty() : old.among(traces);
+    }
+
+    /** Asks for an event that removes a dot, see {@link OldTraces}. Does nothing unless {@link #isByAge}. */
+    public void discard(ReplicaId origin, long event) {
+        if (old != null) {
+            old.discard(origin, event);
+        }
     }
 
     /** Returns the events that every known replica has. What they made before they had them has arrived here. */
@@ -97,7 +156,7 @@ public final class Stability {
     /** Returns the same for a cluster without replicas of 0.1.0 and 0.2.0. */
     public Stability ofCurrentReplicas() {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.CURRENT, sweep);
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.CURRENT, sweep, keepsTraces, old);
     }
 
     /** Returns whether a replica of 0.1.0 or 0.2.0 is known to take part. */
@@ -108,18 +167,18 @@ public final class Stability {
     /** Returns the same for a cluster with such a replica. */
     public Stability withOlderReplicas() {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.MIXED, sweep);
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.MIXED, sweep, keepsTraces, old);
     }
 
     /** Returns the same for an object that takes writes with times of their own, none of them before the watermark. */
     public Stability withWatermark(HybridTimestamp time) {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark.max(time), true, isRenumbered, releases, sweep);
+                seenByAll, seenByActive, leftOut, watermark.max(time), true, isRenumbered, releases, sweep, keepsTraces, old);
     }
 
     /** Returns the same for an object that numbers its events itself. Events of a log, with their own times, may reach it. */
     public Stability renumbered(VersionVector ofAll, VersionVector ofActive) {
-        return new Stability(ofAll, ofActive, leftOut, watermark, true, true, releases, sweep);
+        return new Stability(ofAll, ofActive, leftOut, watermark, true, true, releases, sweep, keepsTraces, old);
     }
 
     /** Returns whether this is for an operation-based object of a replica, see {@link #renumbered}. */
@@ -130,7 +189,7 @@ public final class Stability {
     /** Returns the same for one object, which is compacted in portions. */
     public Stability in(Sweep progress) {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, releases, progress);
+                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, releases, progress, keepsTraces, old);
     }
 
     /** Returns the time before which the application writes nothing any more. */
@@ -143,22 +202,34 @@ public final class Stability {
         return watermark.equals(HybridTimestamp.MAX);
     }
 
+    /** Returns false if {@link #mayForgetRemovalAt} is false for every time. */
+    public boolean mayForgetRemovals() {
+        return !keepsTraces || hasWatermark();
+    }
+
+    private boolean hasWatermark() {
+        return !watermark.equals(HybridTimestamp.ZERO);
+    }
+
     /**
-     * Returns whether no late write is expected that a removal would have to overrule. A replica gives its removals a time whose counter
-     * is not 0, so such a time is an {@code Instant} of the application, or comes from an older release.
+     * Returns whether the application has given up the late writes that a removal would have to overrule. A replica gives its removals a time
+     * whose counter is not 0, so such a time is an {@code Instant} of the application, or comes from an older release.
      */
     public boolean mayForgetRemovalAt(HybridTimestamp time) {
-        return time.compareTo(watermark) < 0 || (!hasOwnTimes && time.counter() != 0);
+        if (keepsTraces || hasWatermark()) {
+            return time.compareTo(watermark) < 0;
+        }
+        return isByAgeAlone() || (!hasOwnTimes && time.counter() != 0);
     }
 
     /**
      * Returns whether all active replicas have seen a change that has left no dot, such as the reset of a count. The first call for a
-     * dot records it; a later compaction gets true once all that the object had then is stable.
+     * dot records it; a later compaction gets true once all that the object had then is stable, or old enough.
      *
      * @param origin with {@code event}, a dot that identifies the changed part
      */
     public boolean isSettled(ReplicaId origin, long event) {
-        return sweep.isSettled(origin, event);
+        return old == null ? sweep.isSettled(origin, event) : old.isOld(origin, event, event);
     }
 
     /** Returns what selects the traces that stay although they could be dropped. */

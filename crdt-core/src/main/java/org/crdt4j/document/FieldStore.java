@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
+import org.crdt4j.causality.Forgotten;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
@@ -99,6 +100,18 @@ public record FieldStore(Kind kind, DotStore<?> content) implements DotStore<Fie
     @Override
     public FieldStore retimed(Retiming writes) {
         return with(content.retimed(writes));
+    }
+
+    @InternalApi
+    @Override
+    public boolean needsForgotten(FieldStore present, DotCover seen, Forgotten forgotten) {
+        return kind == present.kind && needsForgotten(content, present.content, seen, forgotten);
+    }
+
+    @SuppressWarnings("unchecked") // the contents of one kind have one class
+    private static <S extends DotStore<S>> boolean needsForgotten(
+            DotStore<S> arriving, DotStore<?> present, DotCover seen, Forgotten forgotten) {
+        return arriving.needsForgotten((S) present, seen, forgotten);
     }
 
     @Override

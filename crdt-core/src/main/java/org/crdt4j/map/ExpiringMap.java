@@ -255,6 +255,19 @@ public final class ExpiringMap<K, V> extends LastWriterWinsCrdt<K, Leased<V>, Ma
         return inOneDelta(() -> expired.forEach(this::removeSeen));
     }
 
+    /**
+     * Removes a key as if it had expired: it leaves no trace, and a put or a renewal that this replica has not seen stays. For keys that have
+     * one writer.
+     */
+    @InternalApi
+    public void withdraw(K key) {
+        RegisterChange.Collector<K, V> collector = new RegisterChange.Collector<>();
+        collector.put(key, RegisterChange.between(get(key), Optional.empty(), List.of()));
+        watch(key, null);
+        removeSeen(key);
+        report(collector.change());
+    }
+
     /* always true, with or without an observer: a write starts a watch */
     @Override
     protected boolean hears() {

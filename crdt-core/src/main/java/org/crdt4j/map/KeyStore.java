@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.map;
 
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
@@ -98,6 +99,12 @@ public record KeyStore<S extends DotStore<S>>(DotSet alive, S child) implements 
     @Override
     public KeyStore<S> retimed(Retiming writes) {
         return with(DotSet.empty(), child.retimed(writes));
+    }
+
+    @InternalApi
+    @Override
+    public boolean needsForgotten(KeyStore<S> present, DotCover seen, Forgotten forgotten) {
+        return child.needsForgotten(present.child, seen, forgotten);
     }
 
     /**

@@ -80,6 +80,16 @@ final class UpdateContext extends RollbackActions implements ReplicaContext {
     }
 
     @Override
+    public void noteUnopposedWrite(HybridTimestamp time) {
+        root.noteUnopposedWrite(time);
+    }
+
+    @Override
+    public boolean hasForgotten() {
+        return root.hasForgotten();
+    }
+
+    @Override
     public long monotonicNanos() {
         return root.monotonicNanos();
     }

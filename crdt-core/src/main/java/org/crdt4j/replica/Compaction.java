@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.replica.store.ReplicaCounters;
+import org.crdt4j.replica.store.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -15,8 +17,8 @@ import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.write.ReplicaLock;
 
 /**
- * What compaction waits for. A replica drops the traces of removed data when it knows that every replica has the removal; see {@link
- * Replica#compact()}. Thread-safe.
+ * The state of compaction. By default a replica drops only what can change no value, see {@link Replica#compact()}; with {@link
+ * ReplicaBuilder#forgetAfter} it also drops the traces of data that was removed long ago. Thread-safe.
  */
 public final class Compaction {
 
@@ -24,19 +26,21 @@ public final class Compaction {
     private static final int PORTIONS_IN_PASSING = 16;
 
     private final Automation automation;
+    private final ReplicaCounters counters;
     private final ReplicaLock replicaLock;
 
-    Compaction(Automation automation, ReplicaLock replicaLock) {
+    Compaction(Automation automation, ReplicaCounters counters, ReplicaLock replicaLock) {
+        this.counters = counters;
         this.automation = automation;
         this.replicaLock = replicaLock;
     }
 
     /**
-     * Promises that no more writes come with a time of their own before a watermark. A map or set that takes such writes keeps its removals,
-     * so that a late write still loses against them; those before the watermark are then dropped.
+     * Promises that no more writes come with a time of their own before a watermark. A map or last-writer-wins set keeps its
+     * removals, so that a late write still loses against them; those before the watermark are dropped once all known replicas have them.
      *
-     * <p>It is a change that reaches all replicas. A watermark never goes back. From then on, all objects with the prefix keep their later
-     * removals, even if they have had no such write yet. A write that breaks the promise is refused or brings its key back.
+     * <p>It is a change that reaches all replicas. A watermark never goes back. The objects with the prefix keep their later
+     * removals, also with {@link ReplicaBuilder#forgetAfter}. A write that breaks the promise is refused or brings its key back.
      *
      * @param prefix the name of an object, or the beginning of several names
      * @param watermark the earliest time that a write can still have
@@ -60,6 +64,13 @@ public final class Compaction {
     public Map<ReplicaId, Duration> waitsFor() {
         synchronized (replicaLock.lock) {
             return Collections.unmodifiableMap(automation.compactor().awaited());
+        }
+    }
+
+    /** {@return how often an object has had a {@linkplain LateChange late change} since the replica was opened} */
+    public long lateChanges() {
+        synchronized (replicaLock.lock) {
+            return counters.get(Metric.LATE_CHANGES);
         }
     }
 

@@ -11,8 +11,8 @@ import org.crdt4j.sequence.History;
  * Base class of the handles of texts and lists, with cursors and undo. Thread-safe.
  *
  * <p>An undone deletion comes back as new characters or elements, around what others have typed into it. Text that was typed into it and
- * arrives only after the undo ends up beside them. A compaction changes no undo among the last 256 deleted stretches and 128 removed
- * marks. An undo costs about as much as the edit.
+ * arrives only after the undo ends up beside them. The default compaction changes no undo. With {@link ReplicaBuilder#forgetAfter} that holds for
+ * the edits within that time, and after {@code compact(versions)} for the last 256 deleted stretches and 128 removed marks. An undo costs about as much as the edit.
  *
  * @param <T> the live object
  * @param <V> the initial value that a listener receives

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.compaction.TraceWarning;
+import org.crdt4j.replica.compaction.LateChanges;
+import org.crdt4j.replica.compaction.ForgetAfter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,6 +167,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
         expiry = new Expiry(state, updates, lookup, listeners, journal, time, builder.timesToLive);
         mending = new Mending(state, updates, listeners);
+        Upkeep lateChanges = builder.role == ReplicaBuilder.Role.COPY
+                ? Upkeep.NONE
+                : new LateChanges(name, state, replicaLock.calls, builder.lateChangeListeners);
         upkeep = Upkeep.inOrder(
                 clock,
                 expiry,
@@ -173,9 +180,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 rights,
                 conflicts,
                 automation,
+                lateChanges,
+                newTraceWarning(builder),
                 mending,
                 journal);
-        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, journal);
+        Upkeep ofWrites = Upkeep.inOrder(clock, conflicts, lateChanges, journal);
         objects = new LiveObjects(
                 state.objects(), state.visibility(), replicaLock, updates, listeners, lookup, rights, ofWrites);
 
@@ -184,6 +193,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
         restore(builder.storage);
         expiry.opened(builder.maxSkew);
+        state.takeLateChanges(); // they were reported when they arrived
     }
 
     /* The parts that receive and make messages. They hold no data, only the progress of exchanges, so an idle replica needs none of them. */
@@ -257,11 +267,29 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     private Automation newAutomation(ReplicaBuilder builder) {
         InstantSource time = builder.time;
         long patience = builder.patienceMillis;
-        return new Automation(
+        ForgetAfter forgetAfter = builder.forgetting();
+        Automation created = new Automation(
                 state.received(),
                 builder.compactsAutomatically,
+                forgetAfter != null,
                 () -> new Compactor(
-                        state, updates, time, patience, retirement.handover()::ended, unconfirmed::areUnsent));
+                        state,
+                        updates,
+                        time,
+                        patience,
+                        forgetAfter,
+                        retirement.handover()::ended,
+                        unconfirmed::areUnsent,
+                        () -> state.counters().get(Metric.LOCAL_EVENTS) > 0));
+        if (forgetAfter != null && forgetAfter.isByAgeAlone() && builder.role == ReplicaBuilder.Role.INDEPENDENT) {
+            created.switchOnForAnyTransport();
+        }
+        return created;
+    }
+
+    private Upkeep newTraceWarning(ReplicaBuilder builder) {
+        boolean isDefault = builder.forgetting() == null && builder.compactsAutomatically;
+        return isDefault && builder.role == ReplicaBuilder.Role.INDEPENDENT ? new TraceWarning(name, state) : Upkeep.NONE;
     }
 
     private Listeners newListeners() {
@@ -535,6 +563,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     @Override
     public List<byte[]> deltasSince(VersionVector seen) {
+        if (automation.ridesOnDeltas()) {
+            compaction().advance();
+        }
         return replicaLock.changing(() -> deltasUnderLock(seen));
     }
 
@@ -645,12 +676,11 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Drops the traces of removed data that no replica needs any more, and keeps doing so from now on. A node of crdt-net does that by itself.
+     * Drops what can change no value, whatever replica or file arrives later, and keeps doing so from now on. With {@link
+     * ReplicaBuilder#forgetAfter} it also drops the traces of data that was removed before that time. A node of crdt-net does all this by itself.
      *
      * <p>With a transport of your own, call it once at each replica: {@link #digest} and {@link #receive} then find out what all replicas have,
      * and do the work. A replica without peers calls it at intervals. Other threads can change the replica between its portions.
-     *
-     * <p>A replica is waited for once it has made a change that has arrived, or has called this method and compared with a peer.
      */
     public void compact() {
         compaction().now();
@@ -662,7 +692,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     /** {@return the watermarks of compaction, and the replicas that it waits for} */
     public Compaction compaction() {
-        return new Compaction(automation, replicaLock);
+        return new Compaction(automation, state.counters(), replicaLock);
     }
 
     /** Compacts all objects at once, for a host that knows what its replicas have. Makes no event. */
@@ -675,8 +705,8 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
     }
 
     /**
-     * Like {@link #compact()}, but once, in one step, with versions that the application has collected. It also drops the removals that a late
-     * write with a time of its own could need; such a write is then refused.
+     * Drops the traces of all removals that some versions cover, in one step. The application promises that no other replica, backup or file
+     * will bring a change that lacks these removals. A later write with an older time of its own is refused.
      *
      * @param versions the {@link #version} of <em>every</em> existing replica
      * @return whether it was done; false until this replica has seen all events that those versions cover
@@ -875,6 +905,7 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 replicaLock,
                 updates,
                 unreadable,
+                automation,
                 bytes -> protocol().reception.receive(decoder().decode(bytes)),
                 uploads);
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import java.util.Set;
+import org.crdt4j.replica.compaction.ForgetAfter;
+import java.util.function.Consumer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,6 +35,16 @@ public final class ReplicaBuilder {
 
     private static final Duration LONGEST_TIME_TO_LIVE = Duration.ofDays(3660);
 
+    /** Says what drives the compaction of a replica. */
+    enum Role {
+        /** The replica compacts by itself. */
+        INDEPENDENT,
+        /** A host such as a space or a shard tells it when to forget. */
+        HOSTED,
+        /** Like {@link #HOSTED}, for a short-lived copy, which reports nothing to the application. */
+        COPY
+    }
+
     final String name;
     final Map<String, Duration> timesToLive = new HashMap<>();
     final List<CrdtType<?, ?, ?>> types = new ArrayList<>();
@@ -50,6 +63,13 @@ public final class ReplicaBuilder {
     Duration retention = Duration.ofHours(1);
     boolean compactsAutomatically = true;
     long patienceMillis = Duration.ofDays(7).toMillis();
+    private boolean isPatienceSet;
+
+    /* 0 if it is not set */
+    private long forgetAfterMillis;
+
+    final List<Consumer<? super LateChange>> lateChangeListeners = new ArrayList<>(0);
+    Role role = Role.INDEPENDENT;
     long clusterSecret;
     SyncRules rules = SyncRules.STANDARD;
     BatchLimits batchLimits = BatchLimits.STANDARD;
@@ -207,10 +227,42 @@ public final class ReplicaBuilder {
     }
 
     /**
+     * Drops the traces of removed data after some time, so that the size of the replica follows its live data. By default they stay, such as the
+     * key and the time of a removal, since a replica or file that arrives late needs them to get the right result.
+     *
+     * <pre>{@code
+     * Replica.builder("eu").forgetAfter(Duration.ofDays(30)).open();
+     * }</pre>
+     *
+     * <p>A change that arrives within this time gets the same result as without the setting. An older one is still kept, and all replicas still
+     * agree, but removed data may return with it; {@link #onLateChange} tells you. The work is done by a node, or else by {@link Replica#digest},
+     * {@link Replica#deltasSince} and {@link Replica#compact()}, which then may make events.
+     *
+     * @param time longer than any replica stays offline, than the age of any backup that you may restore, and than the delay of any write with a
+     *     time of its own. Use the same at all replicas: the shortest time wins. It is measured by their wall clocks
+     * @throws IllegalArgumentException if it is less than a millisecond
+     */
+    public ReplicaBuilder forgetAfter(Duration time) {
+        forgetAfterMillis = millisOf(time, "the time after which traces are forgotten");
+        return this;
+    }
+
+    /**
+     * Adds a listener for the changes that arrive after the traces which they needed were {@linkplain #forgetAfter forgotten}. These are also
+     * logged, and counted in {@link Compaction#lateChanges}.
+     *
+     * @param listener called outside of any lock, at each replica that notices the change, possibly more than once for an object
+     */
+    public ReplicaBuilder onLateChange(Consumer<? super LateChange> listener) {
+        lateChangeListeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /**
      * Sets whether this replica {@linkplain Replica#compact() compacts} by itself, as it does by default with a node. What one replica drops
      * is also missing in what it sends, so set it at all replicas.
      *
-     * @param isOn false to compact only when the application calls {@code compact}
+     * @param isOn false to compact, and to {@linkplain #forgetAfter forget}, only when the application calls {@code compact}
      */
     public ReplicaBuilder autoCompaction(boolean isOn) {
         compactsAutomatically = isOn;
@@ -218,19 +270,37 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Sets how long a silent replica holds up all compaction, seven days by default. After that, it holds up only what could not be dropped
-     * without harm to it; see {@link Compaction#waitsFor}. For a retired replica, that ends at the same time.
+     * Chooses to forget like {@link #forgetAfter}, and sets how long a silent replica is waited for. Unlike that setting, it keeps the removals
+     * of maps and the counts of a silent replica until that has returned or is retired, keeps the removals of a map with late writes until
+     * there is a {@linkplain Compaction#watermark watermark}, and lets trees drop old moves. Prefer {@code forgetAfter}, which takes precedence.
      *
      * @param patience the time; use the same at all replicas
      * @throws IllegalArgumentException if it is less than a millisecond
      */
     public ReplicaBuilder compactionPatience(Duration patience) {
-        if (patience.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("the patience must be at least a millisecond: " + patience);
-        }
-        patienceMillis =
-                patience.compareTo(Duration.ofMillis(Long.MAX_VALUE)) < 0 ? patience.toMillis() : Long.MAX_VALUE;
+        patienceMillis = millisOf(patience, "the patience");
+        isPatienceSet = true;
         return this;
+    }
+
+    private static long millisOf(Duration time, String what) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException(what + " must be at least a millisecond: " + time);
+        }
+        return time.compareTo(Duration.ofMillis(Long.MAX_VALUE)) < 0 ? time.toMillis() : Long.MAX_VALUE;
+    }
+
+    /** Returns the choice to forget, null if traces stay. A host cannot know its replicas, so it forgets by age alone. */
+    @Nullable
+    ForgetAfter forgetting() {
+        boolean isHosted = role != Role.INDEPENDENT;
+        if ((forgetAfterMillis == 0 && !isPatienceSet) || (isHosted && !compactsAutomatically)) {
+            return null;
+        }
+        return new ForgetAfter(
+                forgetAfterMillis == 0 ? patienceMillis : forgetAfterMillis,
+                forgetAfterMillis != 0 || isHosted,
+                Set.copyOf(timesToLive.keySet()));
     }
 
     /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.replica.compaction.TraceWarning;
+import org.crdt4j.replica.compaction.Automation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +57,7 @@ public final class ReplicaLog {
     private final ReplicaLock lock;
     private final Updates updates;
     private final UnreadableObjects unreadable;
+    private final Automation automation;
     private final Function<byte[], Reaction> reception;
     private final Uploads uploads;
 
@@ -64,6 +67,7 @@ public final class ReplicaLog {
             ReplicaLock lock,
             Updates updates,
             UnreadableObjects unreadable,
+            Automation automation,
             Function<byte[], Reaction> reception,
             Uploads uploads) {
         this.replica = replica;
@@ -71,6 +75,7 @@ public final class ReplicaLog {
         this.lock = lock;
         this.updates = updates;
         this.unreadable = unreadable;
+        this.automation = automation;
         this.reception = reception;
         this.uploads = uploads;
     }
@@ -180,6 +185,37 @@ public final class ReplicaLog {
     /** Measures the heap that the replica's data takes, without its listeners and its fixed parts. Visits all of it, under the lock. */
     public long heap() {
         return lock.reading(() -> HeapSize.of(state));
+    }
+
+    /** Marks the replicas of a builder as those of a host, which calls {@link #forget} and {@link #warnOfTraces} for them. */
+    public static ReplicaBuilder hosted(ReplicaBuilder settings) {
+        settings.role = ReplicaBuilder.Role.HOSTED;
+        return settings;
+    }
+
+    /** Like {@link #hosted}, for a short-lived copy of a replica. It does not report late changes again. */
+    public static ReplicaBuilder copy(ReplicaBuilder settings) {
+        settings.role = ReplicaBuilder.Role.COPY;
+        return settings;
+    }
+
+    /**
+     * Drops the traces that are old enough, if the application has chosen to forget.
+     *
+     * @param mayWrite whether the replica may make the events that record the age of traces and remove them. Some replica of the log has to, at intervals
+     */
+    public void forget(boolean mayWrite) {
+        if (automation.forgets()) {
+            lock.changing(() -> {
+                automation.compactor().forget(mayWrite);
+                return replica.objects.finishUpdate();
+            });
+        }
+    }
+
+    /** Logs a warning if traces of removed data are kept, and outweigh the live data many times; returns whether it did. Visits all data. */
+    public boolean warnOfTraces() {
+        return !automation.forgets() && lock.reading(() -> TraceWarning.warn(replica.name(), state));
     }
 
     /** Returns how long a silent replica holds up compaction with some settings; empty if they switch it off. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
+import org.crdt4j.annotation.InternalApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,12 @@ public final class ReplicatedExpiringMap<K, V> extends MapHandle<K, V, RegisterC
     public void remove(K key) {
         object.admission().checkKey(key);
         object.update(map -> map.remove(key));
+    }
+
+    /** Removes a key without leaving a trace, see {@link ExpiringMap#withdraw}. */
+    @InternalApi
+    public void withdraw(K key) {
+        object.update(map -> map.withdraw(key));
     }
 
     /** Removes all entries that are visible here, as one event; a newer put or renewal at another replica survives. */

@@ -13,11 +13,10 @@ import org.jspecify.annotations.Nullable;
  * A position between two elements of a {@link Text} or a {@link Sequence} that is not affected by edits elsewhere. It is an immutable
  * value: all replicas resolve it to the same position, and it can be sent and stored as a string.
  *
- * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. A {@linkplain
- * Text#compact compaction} keeps the elements of the last 256 cursors that were made or resolved at this replica. Once it has dropped the
- * element, the other neighbour is used, and after that the original index.
- *
- * <p>A compaction also keeps the places of the last 128 deletions. The cursors that it keeps are those used since the replica started.
+ * <p>A cursor is attached to one of its two neighbours. If that element is removed, the cursor stays where it was. That holds after
+ * any time, unless the application has chosen to forget the traces of removed elements. Once the trace is gone, the other neighbour is used, and
+ * after that the original index. {@code compact(versions)} keeps the traces of the last 128 deletions, and those of the last 256 cursors that
+ * were used since the replica started.
  */
 public final class Cursor {
 

@@ -42,11 +42,34 @@ final class MarkCollector {
     /* by key, the oldest first; replaced as a whole. Null until an edit is recorded for undo. */
     private @Nullable Map<String, MarkWrite> collected;
 
-    /** Searches for obsolete marks if enough has changed. Returns whether some can be removed now. */
+    /** Searches for obsolete marks. Returns whether some can be removed now. */
     synchronized boolean search(RichStore store, CausalContext seen, Stability stability) {
         CausalContext stable = CausalContext.of(stability.seenByActive());
+        if (stability.isByAge()) {
+            collected = collected == null ? null : Map.of(); // an undo that needs them is older than the time to forget
+            settled = obsoleteIn(store, stability);
+            if (!stable.covers(seen)) {
+                settled.removeIf(write -> !stability.isSettled(write.replica(), write.counter()));
+            }
+        } else {
+            searchIfWorthwhile(store, seen, stable, stability);
+        }
+        isMendingDue |= !settled.isEmpty();
+        return !settled.isEmpty();
+    }
+
+    private static Set<Dot> obsoleteIn(RichStore store, Stability effort) {
+        effort.spent(store.marks().size());
+        Set<Dot> writes = new HashSet<>();
+        for (String key : MarkRequests.obsoleteIn(store, write -> true)) {
+            MarkWrite.under(key, store.marks().get(key)).forEach(write -> writes.add(write.dot()));
+        }
+        return writes;
+    }
+
+    private void searchIfWorthwhile(RichStore store, CausalContext seen, CausalContext stable, Stability stability) {
         if (settling != null && !stable.covers(settling.seen)) {
-            return false;
+            return;
         }
         settled = settling == null ? settled : settling.writes;
         settling = null;
@@ -55,19 +78,13 @@ final class MarkCollector {
         if (changes[0] * Tombstones.PATIENCE >= store.marks().size()) {
             searched = store.marks();
             removals = store.text().order().removals;
-            stability.spent(searched.size());
-            Set<Dot> writes = new HashSet<>();
-            for (String key : MarkRequests.obsoleteIn(store, write -> true)) {
-                MarkWrite.under(key, searched.get(key)).forEach(write -> writes.add(write.dot()));
-            }
+            Set<Dot> writes = obsoleteIn(store, stability);
             if (stable.covers(seen)) {
                 settled = writes;
             } else if (!writes.isEmpty()) {
                 settling = new Settling(seen, writes);
             }
         }
-        isMendingDue |= !settled.isEmpty();
-        return !settled.isEmpty();
     }
 
     /** Makes the next compaction search. */

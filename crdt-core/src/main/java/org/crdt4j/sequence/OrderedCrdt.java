@@ -233,7 +233,9 @@ public abstract sealed class OrderedCrdt<C> extends EditableCrdt<SequenceStore, 
     @InternalApi
     @Override
     protected final SequenceStore compact(SequenceStore present, Stability stability, Owner editor) {
-        if (!isMended()) {
+        if (stability.keepsTraces()) {
+            return present;
+        } else if (!isMended()) {
             boolean waits = !stability.isFinal() || (stability.isRenumbered() && Tombstones.areFew(present.order()));
             VersionVector stable = stability.seenByAll();
             Supplier<CausalContext> needed =

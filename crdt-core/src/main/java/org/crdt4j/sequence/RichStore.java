@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import org.crdt4j.causality.Forgotten;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -230,6 +231,12 @@ public record RichStore(SequenceStore text, DotMap<String, DotFun<Stamped<Mark>>
     @Override
     public RichStore retimed(Retiming writes) {
         return with(text.retimed(writes), marks.retimed(writes));
+    }
+
+    @Override
+    public boolean needsForgotten(RichStore present, DotCover seen, Forgotten forgotten) {
+        return text.needsForgotten(present.text, seen, forgotten)
+                || marks.needsForgotten(present.marks, seen, forgotten);
     }
 
     static WireFormat<RichStore> format() {

@@ -404,7 +404,9 @@ public final class RichText extends EditableCrdt<RichStore, RichTextChange> {
     @InternalApi
     @Override
     protected RichStore compact(RichStore present, Stability stability, Owner editor) {
-        if (!isMended()) {
+        if (stability.keepsTraces()) {
+            return present;
+        } else if (!isMended()) {
             return stability.isFinal() ? compact(present, stability.seenByAll(), editor) : present;
         }
         /* the undo of an older version needs the marks of deleted text */

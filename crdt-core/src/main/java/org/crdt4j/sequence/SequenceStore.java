@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
+import org.crdt4j.causality.Forgotten;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -224,8 +225,10 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return this;
         }
         CausalContext seen = SequenceOperation.eventsIn(context.context().snapshot());
-        CausalContext droppable = tombstones()
-                .droppable(order(), seen, CausalContext.of(stable), context instanceof Tentative, stability);
+        CausalContext droppable = stability.isByAge()
+                ? Tombstones.oldIn(order(), CausalContext.of(stable).covers(seen), stability)
+                : tombstones()
+                        .droppable(order(), seen, CausalContext.of(stable), context instanceof Tentative, stability);
         if (droppable.isEmpty()) {
             return this;
         }
@@ -241,7 +244,9 @@ public final class SequenceStore implements DotStore<SequenceStore> {
             return this;
         }
         Elements rest = new Elements(content, left, present.removedElsewhere());
-        tombstones().noteLeft(rest);
+        if (!stability.isByAge()) {
+            tombstones().noteLeft(rest);
+        }
         SequenceStore smaller = of(rest, content, false).arranged().after(this);
         smaller.order().removals = order().removals;
         smaller.body.moves = Moves.in(rest);
@@ -271,6 +276,22 @@ public final class SequenceStore implements DotStore<SequenceStore> {
     /** Returns whether a missing element may have been dropped by a compaction. */
     boolean mayBeCompacted() {
         return tombstones().mayLackAny(order());
+    }
+
+    /* A new element needs its parent. */
+    @Override
+    public boolean needsForgotten(SequenceStore present, DotCover seen, Forgotten forgotten) {
+        for (Span span : all().since(seen).spans()) {
+            Dot parent = span.parent();
+            if (parent != null
+                    && !span.isRemoved()
+                    && forgotten.events().covers(parent)
+                    && !seen.covers(span.name())
+                    && present.order().find(parent.replica(), parent.counter()) == null) {
+                return present.mayBeCompacted();
+            }
+        }
+        return false;
     }
 
     boolean hasStrays() {

@@ -25,7 +25,7 @@ import org.crdt4j.crdt.TextChange;
  * {@linkplain #compact compaction} finds it unused. Not thread-safe.
  *
  * <p>A run of typed or pasted characters is one entry, whatever its length. {@code edit} compares word by word, and letter by letter
- * within a corrected word. A compaction takes O(n log n) in one step, and waits until a sixteenth of the entries has changed; {@code
+ * within a corrected word. By default a replica keeps the names of removed characters. Forgetting them takes O(n log n) in one step; {@code
  * compact(versions)} keeps the entries that later text is attached to. A replica that has typed beside dropped entries puts its text back
  * as new characters. If someone deletes that text at the same moment, and the push of the deletion is lost, it stays.
  *

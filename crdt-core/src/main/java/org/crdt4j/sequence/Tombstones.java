@@ -11,8 +11,9 @@ import org.crdt4j.crdt.Stability;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a sequence is compacted, and which removed elements it keeps although all replicas have seen their removal. It is in memory
- * only, and shared by all versions of one store. Thread-safe.
+ * Selects the removed elements that a sequence may drop. A replica that forgets by age needs no state for that, see {@link #oldIn}. The state
+ * is for {@code compact(versions)}, which drops removals however recent they are, and so keeps some for undo, cursors and replicas that are
+ * slightly behind. It is in memory only, and shared by all versions of one store. Thread-safe.
  */
 final class Tombstones {
 
@@ -21,6 +22,9 @@ final class Tombstones {
 
     /** A compaction waits until the changes are this fraction of the entries, so its cost follows the garbage. */
     static final int PATIENCE = 16;
+
+    /* A sequence with fewer removed elements has never been compacted. */
+    private static final int SIGN_OF_COMPACTION = RECENT / 2;
 
     /* the number of ranges that are kept for undo, and the same for cursors */
     private static final int USED = 256;
@@ -96,13 +100,13 @@ final class Tombstones {
      */
     synchronized boolean mayLackAny(Order order) {
         long count = 0;
-        for (int at = 0; at < order.leaves() && count < RECENT / 2; at++) {
+        for (int at = 0; at < order.leaves() && count < SIGN_OF_COMPACTION; at++) {
             Leaf leaf = order.leaf(at);
             for (int run = 0; run < leaf.size(); run++) {
                 count += leaf.isRemoved(run) ? leaf.length(run) : 0;
             }
         }
-        return hasDropped || count >= RECENT / 2;
+        return hasDropped || count >= SIGN_OF_COMPACTION;
     }
 
     /** Returns whether the removed runs are so few that they are worth keeping for a replica that is slightly behind. */
@@ -151,21 +155,66 @@ final class Tombstones {
                 : settled.minus(namesIn(recent)).minus(inUse());
     }
 
-    /* returns the number of removed runs */
-    private int scan(Order order, boolean keepsRecent) {
-        List<Run> found = new ArrayList<>();
-        runs = 0;
+    /**
+     * Returns the elements that were removed long enough ago to be forgotten.
+     *
+     * @param isAllOld whether the latest change of the sequence is that old
+     */
+    static CausalContext oldIn(Order order, boolean isAllOld, Stability stability) {
+        stability.spent(runsIn(order));
+        CausalContext names = namesOf(removedRunsIn(order));
+        CausalContext candidates = names.minus(signOfCompaction(names));
+        return isAllOld ? candidates : stability.oldAmong(candidates);
+    }
+
+    /* The removed elements with the greatest names stay, so that every replica, of any release, concludes the same in mayLackAny. All
+     * replicas choose alike, so a join of their states still has enough. */
+    private static CausalContext signOfCompaction(CausalContext removed) {
+        MutableCausalContext kept = new MutableCausalContext();
+        long missing = SIGN_OF_COMPACTION;
+        for (int index = removed.originCount() - 1; index >= 0; index--) {
+            long[] bounds = removed.intervals(index);
+            for (int at = bounds.length - 2; at >= 0 && missing > 0; at -= 2) {
+                long count = Math.min(missing, bounds[at + 1] - bounds[at] + 1);
+                kept.addInterval(removed.origin(index), bounds[at + 1] - count + 1, bounds[at + 1]);
+                missing -= count;
+            }
+        }
+        return kept.snapshot();
+    }
+
+    private static long runsIn(Order order) {
+        long count = 0;
         for (int at = 0; at < order.leaves(); at++) {
-            for (int index = 0; index < order.leaf(at).size(); index++, runs++) {
+            count += order.leaf(at).size();
+        }
+        return count;
+    }
+
+    private static List<Run> removedRunsIn(Order order) {
+        List<Run> found = new ArrayList<>();
+        for (int at = 0; at < order.leaves(); at++) {
+            for (int index = 0; index < order.leaf(at).size(); index++) {
                 if (order.leaf(at).isRemoved(index)) {
                     found.add(order.run(at, index));
                 }
             }
         }
         found.sort(Comparator.comparing(Run::origin).thenComparingLong(Run::first));
+        return found;
+    }
+
+    private static CausalContext namesOf(List<Run> ascending) {
         MutableCausalContext names = new MutableCausalContext();
-        found.forEach(run -> names.addInterval(run.origin(), run.first(), run.last()));
-        CausalContext now = names.snapshot();
+        ascending.forEach(run -> names.addInterval(run.origin(), run.first(), run.last()));
+        return names.snapshot();
+    }
+
+    /* returns the number of removed runs */
+    private int scan(Order order, boolean keepsRecent) {
+        List<Run> found = removedRunsIn(order);
+        runs = runsIn(order);
+        CausalContext now = namesOf(found);
         if (keepsRecent) {
             noteRecent(now.minus(removed));
         }

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * the first call of {@link #size} take O(nodes), later calls O(1). Receiving an operation takes O(1). Received operations take effect at the next query, or
  * immediately if there is an observer. This takes O(depth) for each of them and for all operations in the log that are later than the
  * earliest one received, which are undone and redone. So a hundred late operations cost hardly more than one if there is no query in
- * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}; a replica that compacts
- * by itself keeps those of the last 35 days. Ids need
+ * between. Memory: a removed node stays permanently; an operation stays in the log until it is {@linkplain #compact stable}. A replica drops
+ * operations only in {@code compact(versions)}, or if it has a {@code compactionPatience}. Ids need
  * {@code equals} and {@code hashCode}; ids and names must be immutable. Not thread-safe.
  *
  * <p>Kleppmann, Mulligan, Gomes, Beresford, "A highly-available move operation for replicated trees", 2021.
@@ -339,12 +339,14 @@ public final class MovableTree<N, V> extends ReadableTree<N, V>
         log.truncate(stable, HybridTimestamp.MAX);
     }
 
-    /* An operation from before the truncated ones is refused. Its author may be a replica that nobody knows of, such as a restored backup,
-     * so a tree waits for all replicas, and for a long time too. */
+    /* An operation from before the truncated ones is refused, and so would be lost. So age alone is no reason to drop any. Otherwise a tree
+     * waits for all known replicas, and for a long time too, since there may be an unknown one such as a restored backup. */
     @InternalApi
     @Override
     public void compact(Stability stability) {
-        log.truncateOlderThan(KEPT, stability.seenByAll());
+        if (!stability.keepsTraces() && !stability.isByAgeAlone()) {
+            log.truncateOlderThan(KEPT, stability.seenByAll());
+        }
     }
 
     @Override

@@ -21,12 +21,11 @@ import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.replica.message.Message;
 import org.junit.jupiter.api.Test;
 
-/** What replicas drop by themselves, and what they keep for a replica that is behind or for a late write. */
+/** What replicas drop by default, and what they keep for a replica that is behind or for a late write. */
 final class AutomaticCompactionTest {
 
     private static final int KEYS = 100;
     private static final long SMALL = 100;
-    private static final int LATEST_REMOVALS = 16;
 
     private final CompactingCluster cluster = new CompactingCluster();
     private final Replica eu = cluster.open("eu");
@@ -40,6 +39,12 @@ final class AutomaticCompactionTest {
             cluster.advance(Duration.ofMillis(1));
             replica.map(map).remove(key);
         }
+    }
+
+    /* These removals wait for every known replica, and for nothing else. */
+    private void removeBelowAWatermark() {
+        churn(eu, "map");
+        eu.compaction().watermark("map", cluster.now().plusMillis(1));
     }
 
     private static void count(Replica replica, String map) {
@@ -57,16 +62,16 @@ final class AutomaticCompactionTest {
         }
     }
 
-    private static void assertOnlyLatestRemovals(String map, Replica... replicas) {
+    private static void assertAllRemovalsStay(String map, Replica... replicas) {
         for (Replica replica : replicas) {
             replica.checkInvariants();
-            assertEquals(LATEST_REMOVALS, dots(replica, map), replica.name());
+            assertEquals(KEYS, dots(replica, map), replica.name());
             assertEquals(0, replica.stats().divergences());
         }
     }
 
     @Test
-    void removedKeys_areDroppedEverywhere_withoutAnEvent() {
+    void resetCounts_areDroppedEverywhere_withoutAnEvent_andRemovedKeysStay() {
         churn(eu, "map");
         count(us, "counts");
         eu.mapOf("nested", ResettableCounter.type()).update("kept", ResettableCounter::increment);
@@ -77,7 +82,7 @@ final class AutomaticCompactionTest {
         VersionVector made = eu.version().join(us.version());
         cluster.settle(eu, us, ship);
 
-        assertOnlyLatestRemovals("map", eu, us, ship);
+        assertAllRemovalsStay("map", eu, us, ship);
         List.of("counts", "nested").forEach(object -> assertCompacted(object, eu, us, ship));
         assertEquals(made, ship.version());
     }
@@ -110,32 +115,32 @@ final class AutomaticCompactionTest {
         count(eu, "counts");
         eu.compact();
 
-        assertOnlyLatestRemovals("map", eu);
+        assertAllRemovalsStay("map", eu);
         assertCompacted("counts", eu);
     }
 
     @Test
     void switchedOff_dropsNothing_andHoldsNobodyUp() {
         Replica off = cluster.open(cluster.builder("off").autoCompaction(false));
-        churn(off, "map");
+        count(off, "counts");
         cluster.settle(eu, off);
 
-        assertOnlyLatestRemovals("map", eu);
-        assertTrue(dots(off, "map") >= KEYS);
+        assertCompacted("counts", eu);
+        assertTrue(dots(off, "counts") >= KEYS);
     }
 
     @Test
     void serverThatOnlyAnswers_compacts() {
-        churn(eu, "map");
+        removeBelowAWatermark();
         for (int round = 0; round < 6; round++) {
             cluster.advance(Duration.ofMinutes(5));
             Talk.deliver(eu, us, eu.digest());
         }
-        assertOnlyLatestRemovals("map", eu, us);
+        assertCompacted("map", eu, us);
     }
 
     @Test
-    void silentReplica_holdsUpCountsForSevenDays_andMapsUntilItIsBack() {
+    void silentReplica_holdsUpCountsForSevenDays_andItsOwnUntilItIsBack() {
         eu.map("map").put("order", "open");
         ship.counterMap("counts").increment("ship", 100);
         cluster.settle(eu, us, ship);
@@ -160,24 +165,24 @@ final class AutomaticCompactionTest {
             assertEquals(1, replica.counterMap("counts").get("ship"));
             assertEquals(Map.of(), replica.compaction().waitsFor());
         }
-        assertOnlyLatestRemovals("map", eu, us, ship);
+        assertEquals(KEYS + 2, dots(us, "map"));
     }
 
     @Test
     void replicaThatOnlyReads_isWaitedFor_untilThePatienceEnds() {
         cluster.settle(eu, us, ship);
-        churn(eu, "map");
+        removeBelowAWatermark();
         cluster.days(6, eu, us);
         assertTrue(dots(eu, "map") >= KEYS);
 
         cluster.days(2, eu, us);
-        assertOnlyLatestRemovals("map", eu, us);
+        assertCompacted("map", eu, us);
     }
 
     @Test
     void pauseOfTheWholeCluster_leavesNobodyOut() {
         cluster.settle(eu, us, ship);
-        churn(eu, "map");
+        removeBelowAWatermark();
         cluster.advance(Duration.ofDays(30));
         eu.compact();
 
@@ -217,10 +222,11 @@ final class AutomaticCompactionTest {
         eu.counterMap("map").remove("ship");
         count(eu, "map");
         churn(eu, "other");
+        eu.compaction().watermark("other", cluster.now().plusMillis(1));
         cluster.days(8, eu, us);
 
         assertEquals(1, dots(us, "map"), "only its own count stays");
-        assertOnlyLatestRemovals("other", eu, us);
+        assertCompacted("other", eu, us);
     }
 
     @Test
@@ -229,13 +235,13 @@ final class AutomaticCompactionTest {
             Replica pod = cluster.builder("pod").open();
             eu.receive(pod.capabilities());
             if (day == 1) {
-                churn(eu, "map");
+                removeBelowAWatermark();
             }
             cluster.run(Duration.ofHours(1), 1, eu, us);
             eu.succession().retireAbsent(pod.id());
             cluster.days(1, eu, us);
         }
-        assertOnlyLatestRemovals("map", eu, us);
+        assertCompacted("map", eu, us);
     }
 
     @Test
@@ -244,10 +250,10 @@ final class AutomaticCompactionTest {
         cluster.settle(eu, us, ship);
         ship.succession().handOver(eu.id());
         Talk.exchange(ship, eu);
-        churn(eu, "map");
+        removeBelowAWatermark();
         cluster.settle(eu, us);
 
-        assertOnlyLatestRemovals("map", eu, us);
+        assertCompacted("map", eu, us);
     }
 
     @Test
@@ -320,10 +326,10 @@ final class AutomaticCompactionTest {
         Replica restored = copyOf(disk);
         cluster.run(Duration.ofMinutes(10), 9, eu, restored);
         assertEquals(0, eu.version().get(old));
-        churn(eu, "map");
+        removeBelowAWatermark();
         cluster.days(8, eu, restored);
         assertEquals(Map.of(), eu.compaction().waitsFor());
-        assertOnlyLatestRemovals("map", eu, restored);
+        assertCompacted("map", eu, restored);
 
         cluster.settle(eu, stored);
         stored.boundedCounter("stock").decrement(2);
@@ -345,13 +351,32 @@ final class AutomaticCompactionTest {
 
     @Test
     void olderPeer_stopsAllCompaction_whileItAsks() {
-        churn(eu, "map");
+        removeBelowAWatermark();
         for (int day = 0; day < 10; day++) {
             eu.receive(Talk.encode(new Message.Pull(VersionVector.empty(), false)));
             cluster.days(1, eu, us);
         }
         assertTrue(dots(us, "map") >= KEYS);
         assertEquals(Set.of(ReplicaId.of(0)), us.compaction().waitsFor().keySet());
+    }
+
+    @Test
+    void resetCount_stays_untilItsOwnReplicaHasConfirmedTheReset() {
+        ship.counter("owed").increment(500);
+        cluster.settle(eu, us, ship);
+        ship.counter("owed").increment();
+        eu.counter("owed").reset();
+        eu.succession().retireAbsent(ship.id());
+        cluster.days(30, eu, us);
+
+        /* it reports once, and is cut off again before it has the reset */
+        eu.receive(ship.capabilities());
+        ship.compaction().report().ifPresent(eu::receive);
+        cluster.days(30, eu, us);
+        cluster.settle(eu, us, ship);
+
+        assertEquals(1, us.counter("owed").value());
+        assertEquals(0, eu.stats().divergences() + ship.stats().divergences());
     }
 
     // --- writes with a time of their own
@@ -400,7 +425,7 @@ final class AutomaticCompactionTest {
     }
 
     @Test
-    void firstLateWrite_losesAgainstOneOfTheLatestRemovals_evenBesideABusyMap() {
+    void firstLateWrite_losesAgainstEveryRemoval() {
         Instant start = cluster.now();
         cluster.advance(Duration.ofSeconds(10));
         eu.map("quiet").remove("bus");
@@ -412,7 +437,7 @@ final class AutomaticCompactionTest {
 
         fresh.map("quiet").put("bus", "late", start);
         fresh.map("quiet").put("tram", "late", start);
-        fresh.map("busy").put(KEYS - 1, "late", start);
+        fresh.map("busy").put(0, "late", start);
         fresh.mapOf("nested", LastWriterWinsMap.<String, String>type())
                 .update("a", map -> map.put("bus", "late", start));
         cluster.settle(eu, us, ship, fresh);
@@ -424,72 +449,6 @@ final class AutomaticCompactionTest {
                     replica.mapOf("nested", LastWriterWinsMap.type()).read("a", LastWriterWinsMap::size));
             assertEquals(0, replica.stats().divergences());
         }
-    }
-
-    @Test
-    void latestRemovals_stayInTheLatestObjectsOnly() {
-        for (int map = 0; map < 300; map++) {
-            cluster.advance(Duration.ofMillis(1));
-            eu.map("map" + map).put("stays", "v");
-            eu.map("map" + map).remove("key");
-            if (map == 200) {
-                cluster.settle(eu, us);
-            }
-        }
-        cluster.days(2, eu, us);
-
-        for (Replica replica : List.of(eu, us)) {
-            assertEquals(1, dots(replica, "map43"));
-            assertEquals(2, dots(replica, "map44"));
-        }
-    }
-
-    @Test
-    void shortLivedMaps_stayOnlyAFew_andDoNotDisplaceTheRemovalsOfOthers() {
-        eu.map("quiet").put("stays", "v");
-        eu.map("quiet").remove("key");
-        for (int first = 0; first < 300; first += 100) {
-            for (int map = first; map < first + 100; map++) {
-                cluster.advance(Duration.ofMillis(1));
-                eu.map("map" + map).put("stays", "v");
-                eu.map("map" + map).remove("key");
-            }
-            cluster.settle(eu, us);
-            for (int map = first; map < first + 100; map++) {
-                cluster.advance(Duration.ofMillis(1));
-                eu.map("map" + map).remove("stays");
-            }
-            cluster.days(2, eu, us);
-        }
-
-        for (Replica replica : List.of(eu, us)) {
-            assertEquals(1 + 16, replica.stats().objects());
-            assertEquals(2, dots(replica, "quiet"));
-            assertEquals(0, bytes(replica, "map283"));
-            assertTrue(bytes(replica, "map284") > 0);
-        }
-    }
-
-    @Test
-    void firstLateWrite_ofAKeyWhoseRemovalOnlySomeHaveDropped_endsTheSameEverywhere() {
-        Instant start = cluster.now();
-        Replica off = cluster.open(cluster.builder("off").autoCompaction(false));
-        churn(eu, "map");
-        cluster.settle(eu, off);
-        off.receive(Talk.push(eu, replica -> replica.map("map").put(0, "late", start)));
-        cluster.settle(eu, off);
-
-        assertEquals(eu.map("map").snapshot(), off.map("map").snapshot());
-    }
-
-    @Test
-    void firstLateWrite_afterPlainRemovalsWereDropped_isNotRefused() {
-        Instant start = cluster.now();
-        churn(eu, "map");
-        cluster.settle(eu, us);
-        eu.map("map").put("unknown", "late", start);
-
-        assertEquals(Map.of("unknown", "late"), eu.map("map").snapshot());
     }
 
     // --- groups and portions
@@ -531,11 +490,12 @@ final class AutomaticCompactionTest {
         });
         long whole = bytes(eu, "outer");
         cluster.advance(Duration.ofHours(1));
+        eu.compaction().watermark("outer", cluster.now());
 
         eu.digest();
         assertTrue(bytes(eu, "outer") < whole / 2 && bytes(eu, "outer") > whole / 10);
         eu.digest();
-        assertEquals(1 + LATEST_REMOVALS, dots(eu, "outer"));
+        assertEquals(1, dots(eu, "outer"));
     }
 
     @Test

@@ -44,8 +44,9 @@ final class CompactionScaleTest {
         }
         Replica first = replicas.get(0);
         for (int key = 0; key < 20; key++) {
-            first.map("map").remove(key); // more than the latest ones, which stay
+            first.map("map").remove(key);
         }
+        first.compaction().watermark("map", cluster.now().plusMillis(1));
         long withTombstone = CompactingCluster.bytes(first, "map");
 
         bytes = 0;

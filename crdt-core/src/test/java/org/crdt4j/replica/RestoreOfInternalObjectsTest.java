@@ -115,7 +115,7 @@ final class RestoreOfInternalObjectsTest {
         ReplicaId onlyInTheBackup = visitor(4, eu);
         Storage backup = copy(disk);
         Replica restored = open(EU, backup);
-        long sales = 3 + work(eu, random, known, visitor(5, eu)) + 1;
+        long sales = 3L + work(eu, random, known, visitor(5, eu)) + 1;
         Talk.among(eu, us);
         sales += work(restored, random, known, onlyInTheBackup, visitor(6, restored)) + 1;
         if (random.nextBoolean()) {

@@ -151,7 +151,7 @@ final class ReturningReplicaTest {
         count(ship, 100);
         cluster.settle(eu, us, ship);
         retireShip(false, ReturningReplicaTest::reset);
-        cluster.days(3, eu, us, ship);
+        cluster.run(Duration.ofMinutes(30), 8, eu, us, ship);
 
         for (String name : List.of("counter", "counts", "nested")) {
             assertEquals(Optional.empty(), us.explain(name));
@@ -159,36 +159,11 @@ final class ReturningReplicaTest {
     }
 
     @Test
-    void resetCounts_areDropped_whenTheirReplicaStaysAway() {
+    void totalThatWasReset_staysAway_howeverLongItsReplicaIsGone() {
         shipCountsBeforeAndDuringAReset(true);
-        cluster.run(Duration.ofDays(2), 30, eu, us);
-        assertEquals(1, CompactingCluster.dots(us, "counter"));
-
-        cluster.days(10, eu, us);
-        assertEquals(Optional.empty(), us.explain("counter"));
-    }
-
-    @Test
-    @Tag("slow")
-    void resetCounts_ofKilledProcesses_areBounded_andDoNotDisplaceThoseOfAReplicaWithAStorage() {
-        shipCountsBeforeAndDuringAReset(true);
-        for (int kill = 0; kill < 6; kill++) {
-            Replica pod = cluster.open("pod");
-            for (int key = 0; key < 1_500; key++) {
-                pod.counterMap("of pod " + kill).increment(key);
-            }
-            cluster.settle(eu, us, pod);
-            eu.succession().retireAbsent(pod.id());
-            eu.counterMap("of pod " + kill).clear();
-            cluster.days(8, eu, us);
-        }
-        assertEquals(
-                List.of(0L, 0L, 0L, 1_024L, 1_024L, 1_024L),
-                IntStream.range(0, 6)
-                        .mapToObj(kill -> CompactingCluster.dots(us, "of pod " + kill))
-                        .toList());
-
+        cluster.run(Duration.ofDays(30), 40, eu, us);
         cluster.settle(eu, us, ship);
+
         assertCounts(1, eu, us, ship);
     }
 

@@ -100,6 +100,16 @@ public final class SpacesBuilder {
     }
 
     /**
+     * Drops the traces of removed data after some time, in every space; see {@link ReplicaBuilder#forgetAfter}. By default they stay. Give all
+     * servers and clients the same time, longer than a device stays offline. To hear of changes that come later, call {@code replicas(replica
+     * -> replica.onLateChange(listener))}.
+     */
+    public SpacesBuilder forgetAfter(Duration time) {
+        Replica.builder(name).forgetAfter(time); // refuses a bad argument now
+        return replicas(replica -> replica.forgetAfter(time));
+    }
+
+    /**
      * Configures the replica of each space, for example its {@link ReplicaBuilder#listenerExecutor}. Its identity and storage cannot be set.
      *
      * @param configuration called whenever a space is read

@@ -175,26 +175,50 @@ final class UpkeepTest {
     }
 
     @Test
-    void tombstones_leaveTheSnapshotAndTheLoadedSpace_afterAWeek() {
-        Running one = processes.start(this::timed);
-        Space ann = one.space("ann");
-        stored(ann, () -> {
-            for (int index = 0; index < 300; index++) {
-                ann.lastWriterWinsSet("set").add("item " + index);
-                ann.lastWriterWinsSet("set").remove("item " + (index - 1));
-            }
-        });
-        until(one.spaces().engine.snapshots::isIdle);
-        pass(Duration.ofHours(20)); // a snapshot amid the writes may have set a milestone, and these keep a distance
-        snapshot(one, "ann");
-        pass(Duration.ofDays(6));
-        assertTrue(snapshot(one, "ann") > 3_000);
+    void traces_leaveTheSnapshotAndTheLoadedSpace_ifTheApplicationForgets() {
+        UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).forgetAfter(Duration.ofDays(7));
+        assertTrue(sizeAfterRemovals("early", settings, 6) > 3_000);
+        assertTrue(sizeAfterRemovals("ann", settings, 10) < 1_500);
 
-        pass(Duration.ofDays(2));
+        Space ann = processes.start(settings).space("ann");
+        assertTrue(ann.explain("set").orElseThrow().bytes() < 100);
+        assertTrue(ann.explain("text").orElseThrow().bytes() < 200);
+        assertEquals(1, ann.lastWriterWinsSet("set").size());
+    }
 
-        assertTrue(snapshot(one, "ann") < 500);
-        assertTrue(ann.explain("set").orElseThrow().bytes() < 500);
-        assertEquals(1, processes.start().space("ann").lastWriterWinsSet("set").size());
+    @Test
+    void traces_stay_byDefault_andIfCompactionIsSwitchedOff() {
+        assertTrue(sizeAfterRemovals("ann", this::timed, 30) > 3_000);
+        assertTrue(sizeAfterRemovals(
+                        "bob",
+                        builder -> timed(builder).forgetAfter(Duration.ofDays(7)).replicas(replica -> replica.autoCompaction(false)),
+                        30)
+                > 3_000);
+    }
+
+    /* Each day another process types a little, so the text is never at rest and no process remembers anything. */
+    private int sizeAfterRemovals(String name, UnaryOperator<SpacesBuilder> settings, int days) {
+        for (int day = 0; day < days; day++) {
+            Running today = processes.start(settings);
+            Space space = today.space(name);
+            int removals = day == 0 ? 300 : 0;
+            stored(space, () -> {
+                for (int index = 0; index < removals; index++) {
+                    space.lastWriterWinsSet("set").add("item " + index);
+                    space.lastWriterWinsSet("set").remove("item " + (index - 1));
+                    space.text("text").insert(0, "x");
+                    space.text("text").delete(0, 1);
+                }
+                space.text("text").append("y");
+            });
+            until(today.spaces().engine.snapshots::isIdle);
+            today.spaces().close();
+            pass(Duration.ofDays(1));
+        }
+        Running last = processes.start(settings);
+        int size = snapshot(last, name);
+        last.spaces().close();
+        return size;
     }
 
     @Test

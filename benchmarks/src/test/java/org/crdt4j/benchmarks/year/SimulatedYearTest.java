@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
 /**
- * A year of three replicas with a storage and default settings, on virtual time. The test does what their nodes would, and nothing that an
+ * A year of three replicas with a storage that forget after a week, on virtual time. The test does what their nodes would, and nothing that an
  * operator would. It prints the figures that docs/operate/production.md sums up.
  */
 @Tag("slow")
@@ -65,6 +65,7 @@ final class SimulatedYearTest {
     private final Replica eu = open("eu", diskOfEu);
     private final Replica ship = open("ship", new InMemoryStorage());
     private Replica us = open("us", diskOfUs);
+    private String lateSession = "";
 
     /* the clocks must not refer to the test, or it would count as the heap of a replica */
     private Replica open(String name, Storage storage) {
@@ -73,6 +74,7 @@ final class SimulatedYearTest {
         LongSupplier ticker = () -> clock.get() * 1_000_000;
         return Replica.builder(name)
                 .storage(storage)
+                .forgetAfter(Duration.ofDays(7))
                 .time(time)
                 .ticker(ticker)
                 .random(new Random(random.nextLong()))
@@ -111,11 +113,15 @@ final class SimulatedYearTest {
         if (day == LEAVES) {
             ship.text("notes").insert(100, "written at sea ");
             ship.counterMap("views").increment("at sea");
-            ship.map("sessions").put(churn.liveSessions().get(0), "changed at sea, and removed later");
+            lateSession = churn.liveSessions().get(0);
+            ship.map("sessions").put(lateSession, "changed at sea, and removed later");
         } else if (day == RETURNS) {
             assertEquals(Set.of(ship.id()), eu.compaction().waitsFor().keySet());
             compare(List.of(eu, us, ship));
             assertTrue(us.text("notes").toString().contains("written at sea"));
+            assertTrue(eu.compaction().lateChanges() > 0, "the ship was away for longer than the replicas remember");
+            assertTrue(us.map("sessions").containsKey(lateSession));
+            eu.map("sessions").remove(lateSession);
         } else if (day == BACKUP) {
             diskOfUs.loadSnapshot().ifPresent(backup::replaceBy);
             diskOfUs.loadRecords().forEach(backup::append);

@@ -21,16 +21,24 @@ public final class Automation implements Upkeep, PeerReports {
     private final Received received;
     private final Supplier<Compactor> factory;
     private final boolean isAllowed;
+    private final boolean forgets;
 
     private @Nullable Compactor compactor;
     private boolean isOn;
     private volatile boolean ridesOnDigests;
+    private volatile boolean ridesOnDeltas;
     private int retirements;
 
-    public Automation(Received received, boolean isAllowed, Supplier<Compactor> factory) {
+    public Automation(Received received, boolean isAllowed, boolean forgets, Supplier<Compactor> factory) {
+        this.forgets = forgets;
         this.received = received;
         this.isAllowed = isAllowed;
         this.factory = factory;
+    }
+
+    /** Whether the application has chosen to forget the traces of removed data. Needs no lock. */
+    public boolean forgets() {
+        return forgets;
     }
 
     public Compactor compactor() {
@@ -51,6 +59,16 @@ public final class Automation implements Upkeep, PeerReports {
             ridesOnDigests = true;
         }
         return isOn;
+    }
+
+    /** Like {@link #switchOn}, for any transport: the work is done with digests, and also when the application asks for changes. */
+    public void switchOnForAnyTransport() {
+        ridesOnDeltas = switchOn(true);
+    }
+
+    /** Whether the work that is due is done when the application asks for the changes since a version. Needs no lock. */
+    public boolean ridesOnDeltas() {
+        return ridesOnDeltas;
     }
 
     /** Whether the work that is due is done with each digest. Needs no lock. */

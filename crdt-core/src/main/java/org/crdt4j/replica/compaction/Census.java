@@ -173,6 +173,9 @@ final class Census {
         Member last = known == null ? Member.noticed(id, now, false) : known;
         if (!id.equals(state.id()) && last.presence().compareTo(presence) < 0) {
             VersionVector has = presence == Presence.ENDED ? VersionVector.empty() : last.has();
+            if (presence == Presence.ABSENT && known != null && known.isCurrent() && !isSilent(known, patience)) {
+                has = has.join(stableSoFar); // it may have ended while it was still catching up
+            }
             members.put(new Member(id, has, after(id, now), last.heard(), presence, last.isCurrent()));
             members.limitGone();
         }
@@ -188,6 +191,7 @@ final class Census {
         Set<VersionVector> ofActive = Members.byIdentity();
         Set<VersionVector> ofLeftOut = Members.byIdentity();
         Set<ReplicaId> leftOut = new HashSet<>();
+        Set<ReplicaId> reporting = new HashSet<>(Set.of(state.id()));
         boolean areAllCurrent = true;
         for (Member member : others()) {
             areAllCurrent &= member.isCurrent();
@@ -196,11 +200,14 @@ final class Census {
                 ofLeftOut.add(member.has());
             } else {
                 ofActive.add(member.has());
+                if (member.reported() > 0) {
+                    reporting.add(member.id());
+                }
             }
         }
         VersionVector active = meet(received.version(), ofActive);
         stableSoFar = stableSoFar.join(active).meet(counted);
-        return new Horizon(meet(active, ofLeftOut), active, leftOut, areAllCurrent);
+        return new Horizon(meet(active, ofLeftOut), active, leftOut, reporting, areAllCurrent);
     }
 
     /** Returns the horizon for the versions that the application has collected, which leave out the retired replicas. */
@@ -214,7 +221,7 @@ final class Census {
                 versions.add(member.has());
             }
         }
-        return new Horizon(meet(stable, versions), stable, leftOut, false);
+        return new Horizon(meet(stable, versions), stable, leftOut, Set.of(), false);
     }
 
     /** Returns whether a replica of 0.1.0 or 0.2.0 has been heard. */

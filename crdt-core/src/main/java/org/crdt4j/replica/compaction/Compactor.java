@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
+import org.crdt4j.replica.compaction.Forgetting.Events;
+import java.util.function.Supplier;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -28,7 +30,7 @@ import org.crdt4j.replica.sync.Reactions;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges reports of who has what, and compacts what all have. Guarded by the replica's lock. */
+/** Exchanges reports of who has what, and decides when to compact and to forget. Guarded by the replica's lock. */
 public final class Compactor {
 
     /* stands for the peers of 0.1.0 and 0.2.0 on a transport that does not say who they are */
@@ -49,6 +51,8 @@ public final class Compactor {
     private final ReportSchedule schedule;
     private final Watermarks watermarks;
     private final Passes passes;
+    private final @Nullable Forgetting forgetting;
+    private final BooleanSupplier hasWritten;
     private final long startedAt;
 
     private long passedAt;
@@ -57,17 +61,22 @@ public final class Compactor {
     /**
      * Creates the compactor of a replica.
      *
-     * @param patience how long a silent replica holds up all compaction
+     * @param patience how long a silent replica is waited for
+     * @param forgetAfter null if all traces stay that a late change could need
      * @param handedOver returns the identities that wait for a successor; for true, also those that a successor has not used
      * @param mayBeForked whether peers may know other events under the numbers of this replica
+     * @param hasWritten whether this replica has made an event since it was opened
      */
     public Compactor(
             ReplicaState state,
             Updates updates,
             InstantSource time,
             long patience,
+            @Nullable ForgetAfter forgetAfter,
             Function<Boolean, Set<ReplicaId>> handedOver,
-            BooleanSupplier mayBeForked) {
+            BooleanSupplier mayBeForked,
+            BooleanSupplier hasWritten) {
+        this.hasWritten = hasWritten;
         this.state = state;
         this.time = time;
         this.mayBeForked = mayBeForked;
@@ -76,7 +85,8 @@ public final class Compactor {
         census = new Census(state, patience, handedOver, startedAt);
         schedule = new ReportSchedule(patience, startedAt);
         watermarks = new Watermarks(state, updates);
-        passes = new Passes(state, watermarks, census.members());
+        passes = new Passes(state, watermarks);
+        forgetting = forgetAfter == null ? null : new Forgetting(state, updates, watermarks, forgetAfter);
     }
 
     /* 0 stands for "never" */
@@ -169,9 +179,10 @@ public final class Compactor {
 
     /** Does a portion of the work that is due; returns whether there is more. */
     public boolean advance() {
-        if (!passes.isRunning()) {
+        if (!isRunning()) {
             long now = now();
-            long pause = Math.max(Math.min(ReportSchedule.SHORTEST, schedule.period()), passes.work() / ROWS_PER_MILLI);
+            long work = passes.work() + (forgetting == null ? 0 : forgetting.work());
+            long pause = Math.max(Math.min(ReportSchedule.SHORTEST, schedule.period()), work / ROWS_PER_MILLI);
             if (now >= passedAt && now - passedAt < pause) {
                 return false;
             }
@@ -180,36 +191,76 @@ public final class Compactor {
             if (original != null && original.decide(state, census.members(), now)) {
                 original = null;
             }
-            if ((census.isAlone() && now - startedAt < ALONE_MILLIS) || !begin()) {
+            if (!begin(!census.isAlone() || now - startedAt >= ALONE_MILLIS)) {
                 return false;
             }
         }
         return proceed();
     }
 
+    private boolean isRunning() {
+        return passes.isRunning() || (forgetting != null && forgetting.isRunning());
+    }
+
     /** Starts a pass now, unless one is in progress or there is nothing to do; returns whether there is one. */
     public boolean start() {
-        if (passes.isRunning()) {
+        if (isRunning()) {
             return true;
         }
         passedAt = now();
         census.count(passedAt);
-        return begin();
+        return begin(true);
     }
 
-    private boolean begin() {
+    private boolean begin(boolean arePeersKnown) {
         if (!watermarks.areReadable()) {
             return false; // what they protect is unknown
         }
-        watermarks.publish();
-        watermarks.forgetDropped();
-        return passes.start(census.horizon(), now());
+        if (arePeersKnown) {
+            watermarks.publish();
+            watermarks.forgetDropped();
+            passes.start(census.horizon());
+        }
+        beginToForget();
+        return isRunning();
+    }
+
+    /* A replica of 0.1.0 or 0.2.0 does not cope with being behind. */
+    private void beginToForget() {
+        if (forgetting != null && !census.hasOlder()) {
+            boolean writes = forgetting.isTurnToWrite(
+                    now(), () -> hasWritten.getAsBoolean() || (census.isAlone() && state.identity().lastEvent() > 0));
+            forgetting.start(census.horizon(), writes ? Events.REMOVALS_AND_MILESTONE : Events.NONE);
+        }
     }
 
     /** Does a portion of the pass in progress; returns whether there is more. */
     public boolean proceed() {
-        passes.advance();
-        return passes.isRunning();
+        if (passes.isRunning()) {
+            passes.advance();
+        } else if (forgetting != null) {
+            forgetting.advance(now(), census::horizon);
+        }
+        return isRunning();
+    }
+
+    /**
+     * Forgets at once what is old enough, for a replica whose peers do not report. Does nothing unless the application has chosen to forget.
+     *
+     * @param mayWrite whether it may make the events that record a milestone and remove old traces
+     */
+    public void forget(boolean mayWrite) {
+        if (forgetting == null || !watermarks.areReadable()) {
+            return;
+        }
+        boolean writes = mayWrite && forgetting.isWriteDue(now());
+        Supplier<Horizon> known = () -> Horizon.assumed(state.version());
+        if (forgetting.start(known.get(), writes ? Events.REMOVALS_AND_MILESTONE : Events.NONE)) {
+            while (forgetting.isRunning()) {
+                forgetting.advance(now(), known);
+            }
+            thinGroups(forgetting.forgottenEvents());
+        }
     }
 
     /** Compacts all objects at once. Does nothing and returns false if this replica has not seen all events that the versions cover. */
@@ -231,7 +282,11 @@ public final class Compactor {
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
             state.objects().compact(entry, watermarks.of(entry, stability));
         }
+        thinGroups(stability.seenByAll());
+    }
+
+    private void thinGroups(VersionVector stable) {
         AtomicEvents atomic = state.history().atomic();
-        atomic.thinning(stability.seenByAll(), state.objects()::hasEntry).advance(Integer.MAX_VALUE);
+        atomic.thinning(stable, state.objects()::hasEntry).advance(Integer.MAX_VALUE);
     }
 }

@@ -44,15 +44,6 @@ final class Members {
         return index < 0 ? null : members.get(index);
     }
 
-    /** Whether it is known what the latest incarnation of a replica has, so that compaction takes it into account. */
-    boolean accountsFor(ReplicaId id) {
-        int index = indexOf(new ReplicaId(id.id(), Integer.MAX_VALUE));
-        int latest = index < 0 ? -2 - index : index;
-        return latest >= 0
-                && members.get(latest).id().compareTo(id) >= 0
-                && members.get(latest).reported() > 0;
-    }
-
     private int indexOf(ReplicaId id) {
         return Collections.binarySearch(members, Member.noticed(id, 0, false), BY_ID);
     }

@@ -1,51 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.HybridTimestamp;
-import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Sweep;
-import org.crdt4j.map.ExpiringMap;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.ObjectStore;
 import org.crdt4j.replica.store.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
-/** Goes over the objects that may have something to drop, a portion at a time. Guarded by the replica's lock. */
+/**
+ * The default compaction, which drops only what can change no value: the reset counts of replicas that have confirmed the reset, removals
+ * below a watermark, and what was kept only to make answers small or atomic. Guarded by the replica's lock.
+ */
 final class Passes {
 
     /* An object is visited until two passes have found all its events stable: a type may note in one what it drops in the next. */
-
-    /** The rows and objects of a portion. */
-    static final int PORTION = 1_024;
-
-    /* the change index is asked in one step, so it is used for at most so many events */
-    private static final long MAX_INDEXED = 16 * PORTION;
 
     /* the dots that an object could not drop yet, and its events at that time */
     private record Unsettled(Set<Dot> dots, VersionVector clock) {}
 
     private final ReplicaState state;
-    private final ObjectStore objects;
     private final Watermarks watermarks;
     private final Map<ObjectEntry<?, ?, ?>, Unsettled> unsettled = new HashMap<>();
-
-    /* Removals keep an empty object from being dropped. So few of those stay, and short-lived objects do not displace the others. */
-    private final LatestRemovals removals = new LatestRemovals(256, this::visitAgain);
-    private final LatestRemovals removalsOfEmpty = new LatestRemovals(16, this::visitAgain);
-    private final ResetCounts counts;
-
-    /* the objects in the queue that have something to drop although they have not changed */
-    private final Set<ObjectEntry<?, ?, ?>> released = new HashSet<>();
 
     /* the objects whose events this covers need no visit */
     private VersionVector done = VersionVector.empty();
@@ -56,23 +37,19 @@ final class Passes {
     private boolean isRepeated;
     private int groupsKept;
 
-    /* the pass in progress */
-    private @Nullable Stability stability;
-    private Deque<ObjectEntry<?, ?, ?>> queue = new ArrayDeque<>(0);
-    private @Nullable String nextName;
-    private @Nullable Sweep sweep;
+    /* the pass in progress, and the events that all replicas had at its start */
+    private @Nullable Pass pass;
+    private VersionVector seenByAll = VersionVector.empty();
     private AtomicEvents.@Nullable Thinning groups;
     private long work;
 
-    Passes(ReplicaState state, Watermarks watermarks, Members members) {
-        this.counts = new ResetCounts(state.received(), members, this::visitAgain);
+    Passes(ReplicaState state, Watermarks watermarks) {
         this.state = state;
-        this.objects = state.objects();
         this.watermarks = watermarks;
     }
 
     boolean isRunning() {
-        return stability != null;
+        return pass != null;
     }
 
     /** Returns the rows and objects that the latest pass has visited. */
@@ -81,134 +58,83 @@ final class Passes {
     }
 
     /** Starts a pass, unless it could drop nothing that the earlier ones have left; returns whether it did. */
-    boolean start(Horizon next, long now) {
-        if (counts.review(now)) {
-            done = VersionVector.empty();
-            doneOnce = VersionVector.empty();
-            horizon = null;
-        }
+    boolean start(Horizon next) {
         if (!watermarks.current().equals(marks)) {
             marks = watermarks.current();
             done = VersionVector.empty();
             horizon = null;
         }
+        Horizon before = horizon;
+        if (before != null && next.reporting().stream().anyMatch(id -> done.get(id) > 0 && !before.reporting().contains(id))) {
+            done = VersionVector.empty(); // a replica is back, and can confirm the resets of its counts
+            doneOnce = VersionVector.empty();
+        }
         boolean isSame = next.equals(horizon);
         if ((isSame && isRepeated) || next.seenByActive().isEmpty()) {
             return false;
         }
-        if (horizon != null && !horizon.areAllCurrent() && next.areAllCurrent()) {
-            done = VersionVector.empty();
-        }
         isRepeated = isSame;
         horizon = next;
-        stability = next.stability();
+        seenByAll = next.seenByAll();
         work = 0;
-        objects.fingerprints().ofVisible(); // finds out which objects are empty
-        removals.retain(entry -> objects.contains(entry) && entry.isVisible());
-        removalsOfEmpty.retain(entry -> objects.contains(entry) && !entry.isVisible());
-        long[] events = {0};
-        state.version().forEach((origin, event) -> events[0] += event - done.get(origin));
-        boolean isFew = events[0] <= MAX_INDEXED;
-        queue = isFew ? new ArrayDeque<>(state.history().index().since(done)) : new ArrayDeque<>();
-        nextName = isFew ? null : "";
+        Stability stability = next.stability().keepingTraces(next.reporting()::contains);
+        pass = new Pass(
+                state,
+                done,
+                entry -> watermarks.of(entry, stability),
+                entry -> begin(entry, next.seenByActive()),
+                this::end);
         return true;
     }
 
     /** Does one portion of the pass in progress. */
     void advance() {
-        Stability present = stability;
-        long end = work + PORTION;
-        while (present != null && stability != null && work < end) {
-            String name = nextName;
-            if (!queue.isEmpty()) {
-                visit(queue.getFirst(), present);
-            } else if (name != null) {
-                String high = ObjectStore.nameAfter(objects.between(name, "").stream(), PORTION);
-                queue.addAll(objects.between(name, high));
-                nextName = high.isEmpty() ? null : high;
-            } else if (!thinGroups(present)) {
-                finish(present);
-            }
+        Pass present = pass;
+        if (present != null && !present.isDone()) {
+            long before = present.work();
+            present.advance();
+            work += present.work() - before;
+        }
+        if (present != null && present.isDone() && !thinGroups()) {
+            finish();
         }
     }
 
-    private void visit(ObjectEntry<?, ?, ?> entry, Stability present) {
-        work++;
-        Sweep progress = sweep;
-        sweep = null;
-        queue.removeFirst(); // stays removed if the type fails
-        boolean isDue = progress != null
-                || released.remove(entry)
-                || !done.covers(entry.clock().vector());
-        if (!isDue || !objects.contains(entry)) {
-            return;
-        }
-        if (progress == null) {
-            progress = begin(entry, present);
-        }
-        long before = progress.work();
-        objects.compact(entry, watermarks.of(entry, present).in(progress));
-        work += progress.work() - before;
-        if (progress.next()) {
-            queue.addFirst(entry);
-            sweep = progress;
-        } else if (!progress.unsettled().isEmpty()) {
-            unsettled.put(
-                    entry, new Unsettled(progress.unsettled(), entry.clock().vector()));
-        }
-    }
-
-    private void visitAgain(ObjectEntry<?, ?, ?> entry) {
-        if (released.add(entry)) {
-            queue.addLast(entry);
-        }
-    }
-
-    private Sweep.Reserve reserveOf(ObjectEntry<?, ?, ?> entry) {
-        return new Sweep.Reserve() {
-            @Override
-            public boolean keepsRemoval(HybridTimestamp time, Dot dot) {
-                return !(entry.crdt() instanceof ExpiringMap<?, ?>)
-                        && (entry.isVisible() ? removals : removalsOfEmpty).keeps(entry, time, dot);
-            }
-
-            @Override
-            public boolean keepsCount(ReplicaId origin, long birth) {
-                return counts.keeps(entry, origin, birth);
-            }
-        };
-    }
-
-    private Sweep begin(ObjectEntry<?, ?, ?> entry, Stability present) {
+    private Sweep begin(ObjectEntry<?, ?, ?> entry, VersionVector stable) {
         Unsettled earlier = unsettled.get(entry);
-        if (earlier != null && !present.seenByActive().covers(earlier.clock)) {
-            return new Sweep(PORTION, Set.of(), false, reserveOf(entry));
+        if (earlier != null && !stable.covers(earlier.clock)) {
+            return new Sweep(Pass.PORTION, Set.of(), false, Sweep.Reserve.NONE);
         }
         unsettled.remove(entry);
-        return new Sweep(PORTION, earlier == null ? Set.of() : earlier.dots, true, reserveOf(entry));
+        return new Sweep(Pass.PORTION, earlier == null ? Set.of() : earlier.dots, true, Sweep.Reserve.NONE);
+    }
+
+    private void end(ObjectEntry<?, ?, ?> entry, Sweep sweep) {
+        if (!sweep.unsettled().isEmpty()) {
+            unsettled.put(entry, new Unsettled(sweep.unsettled(), entry.clock().vector()));
+        }
     }
 
     /* returns false when there is nothing more to do */
-    private boolean thinGroups(Stability present) {
+    private boolean thinGroups() {
         AtomicEvents atomic = state.history().atomic();
         AtomicEvents.Thinning thinning = groups;
         if (thinning == null) {
             if (atomic.isEmpty() || (atomic.all().size() == groupsKept && !isRepeated)) {
                 return false;
             }
-            thinning = atomic.thinning(present.seenByAll(), objects::hasEntry);
+            thinning = atomic.thinning(seenByAll, state.objects()::hasEntry);
         }
-        work += thinning.advance(PORTION);
+        work += thinning.advance(Pass.PORTION);
         groups = thinning.isDone() ? null : thinning;
         groupsKept = atomic.all().size();
         return groups != null;
     }
 
-    private void finish(Stability present) {
-        stability = null;
-        queue = new ArrayDeque<>(0);
-        done = done.join(doneOnce.meet(present.seenByAll()));
-        doneOnce = present.seenByAll();
-        unsettled.keySet().removeIf(entry -> !objects.contains(entry));
+    private void finish() {
+        pass = null;
+        done = done.join(doneOnce.meet(seenByAll));
+        doneOnce = seenByAll;
+        unsettled.keySet().removeIf(entry -> !state.objects().contains(entry));
     }
 }

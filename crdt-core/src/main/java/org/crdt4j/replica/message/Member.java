@@ -110,13 +110,12 @@ public record Member(ReplicaId id, VersionVector has, long reported, long heard,
     }
 
     /**
-     * Returns the later statement, and the latest sign of life; of two times of notice, the earlier one. The first statement of a replica
-     * adds to what it was taken to have.
+     * Returns the later statement, and the latest sign of life; of two times of notice, the earlier one.
      */
     public Member join(Member other) {
         Member later = this;
         if (other.reported > reported) {
-            later = reported == 0 && other.isCurrent ? other.having(other.has.join(has)) : other;
+            later = other;
         } else if (reported == 0 && other.isCurrent && !isCurrent) {
             later = other.having(has);
         }

@@ -221,6 +221,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     public boolean join(Message.Row row, Causal<S> content, DotCover senderSaw) {
+        checkLateness(crdt(), content);
         CausalContext leftOut = row.leftOut();
         if (!leftOut.isEmpty() && leftOut.covers(clock().snapshot())) {
             /* the row leaves out all that was seen here: nothing can have been removed */
@@ -231,6 +232,7 @@ public final class DottedEntry<T extends CausalCrdt<S, C>, S extends DotStore<S>
 
     @Override
     void joinContent(Causal<S> content) {
+        checkLateness(crdt(), content);
         content.joinContentInto(crdt());
     }
 

@@ -23,6 +23,8 @@ public enum Metric {
     REFUSED_BY_PEERS,
     /** Names that were found to have content of several types. */
     TYPE_CONFLICTS,
+    /** Changes that came after the traces which they needed were forgotten. */
+    LATE_CHANGES,
     /** Changes of identity. */
     IDENTITIES
 }

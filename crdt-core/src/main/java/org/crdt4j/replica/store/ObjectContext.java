@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
@@ -27,6 +31,7 @@ public class ObjectContext implements ReplicaContext, Tentative {
 
     private boolean hasOwnTimes;
     private boolean areOwnTimesTaken;
+    private boolean hasLateChange;
 
     public ObjectContext(ReplicaState state, MutableCausalContext objectClock) {
         this.state = state;
@@ -39,6 +44,11 @@ public class ObjectContext implements ReplicaContext, Tentative {
             @Override
             public void noteOwnTime() {
                 ObjectContext.this.noteOwnTime();
+            }
+
+            @Override
+            public void noteUnopposedWrite(HybridTimestamp time) {
+                ObjectContext.this.noteUnopposedWrite(time);
             }
         };
         copy.raiseFloor(floor());
@@ -134,6 +144,28 @@ public class ObjectContext implements ReplicaContext, Tentative {
             hasOwnTimes = true;
             state.noteOwnTimes();
         }
+    }
+
+    @Override
+    public void noteUnopposedWrite(HybridTimestamp time) {
+        hasLateChange |= state.forgotten().isAfter(time);
+    }
+
+    @Override
+    public boolean hasForgotten() {
+        return state.hasForgotten();
+    }
+
+    /** Records whether the content of a peer, which is about to be joined, comes too late. */
+    final <S extends DotStore<S>> void checkLateness(CausalCrdt<S, ?> live, Causal<S> arriving) {
+        Forgotten forgotten = state.forgotten();
+        hasLateChange |= !forgotten.isNothing() && live.needsForgotten(arriving.store(), forgotten);
+    }
+
+    final boolean takeLateChange() {
+        boolean isLate = hasLateChange;
+        hasLateChange = false;
+        return isLate;
     }
 
     final boolean hasOwnTimes() {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.causality.DotStore;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -180,6 +183,18 @@ public abstract class ObjectEntry<T extends Crdt<D, C>, D extends Delta<D>, C> e
     /** Like {@link #hasOwnTimes}, but true only once. */
     public final boolean takeOwnTimes() {
         return context instanceof ObjectContext surroundings && surroundings.takeOwnTimes();
+    }
+
+    /** Must be called before the content of a peer is joined into a causal object. */
+    final <S extends DotStore<S>> void checkLateness(CausalCrdt<S, ?> live, Causal<S> arriving) {
+        if (context instanceof ObjectContext surroundings) {
+            surroundings.checkLateness(live, arriving);
+        }
+    }
+
+    /** Returns whether a change since the previous call may have needed a forgotten trace. */
+    final boolean takeLateChange() {
+        return context instanceof ObjectContext surroundings && surroundings.takeLateChange();
     }
 
     /** Returns this entry if it has the given type. */

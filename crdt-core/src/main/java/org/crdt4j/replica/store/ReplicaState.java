@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
+import org.jspecify.annotations.Nullable;
+import org.crdt4j.causality.Forgotten;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.MutableCausalContext;
@@ -36,6 +38,9 @@ public final class ReplicaState {
     private final ValueChecks valueChecks = new ValueChecks();
 
     private boolean hasNewOwnTimes;
+
+    /* null until a replica forgets by age; most never do */
+    private @Nullable Milestones milestones;
 
     public ReplicaState(ReplicaId id, ReplicaSettings settings) {
         this.settings = settings;
@@ -97,6 +102,27 @@ public final class ReplicaState {
 
     public Codec codec() {
         return settings.codec();
+    }
+
+    public Milestones milestones() {
+        if (milestones == null) {
+            milestones = new Milestones(objects, received, settings.clock());
+        }
+        return milestones;
+    }
+
+    /** Returns how far the traces of removed data may have been dropped by their age. */
+    Forgotten forgotten() {
+        return milestones == null ? Forgotten.NOTHING : milestones.forgotten();
+    }
+
+    boolean hasForgotten() {
+        return milestones != null && milestones.isAnyDeclared();
+    }
+
+    /** Returns the objects that have had a change since the previous call whose result may depend on a forgotten trace. */
+    public List<String> takeLateChanges() {
+        return milestones == null ? List.of() : milestones.takeLateChanges();
     }
 
     void noteOwnTimes() {
@@ -238,6 +264,10 @@ public final class ReplicaState {
         objects.changed(entry);
         if (entry.isInternal && entry.type() == RetirementTable.TYPE) {
             received.retirements().addAll(entry.as(RetirementTable.TYPE).crdt().state());
+        } else if (entry.isInternal && entry.name().equals(Milestones.OBJECT)) {
+            milestones().forgotten();
+        } else if (milestones != null && entry.takeLateChange()) {
+            milestones.noteLateChange(entry.name());
         }
     }
 

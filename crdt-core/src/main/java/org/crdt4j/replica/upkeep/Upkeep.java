@@ -4,6 +4,9 @@ package org.crdt4j.replica.upkeep;
 /** Work that a replica does by itself at certain moments. All methods are called under the replica's lock, outside of any update. */
 public interface Upkeep {
 
+    /** Does nothing. */
+    Upkeep NONE = new Upkeep() {};
+
     /** Called after each update of the application, so it must cost next to nothing if there is no work. */
     default void afterWrite() {}
 

@@ -183,6 +183,14 @@ final class Catalogue {
         LISTENERS.forEach(figure -> metrics.add(
                 figure.meter, () -> figure.value.applyAsLong(node.replica().listenerCalls())));
         AwaitedMeters.bind(node.replica(), metrics);
+        metrics.add(
+                new Meter(
+                        "crdt4j.replica.compaction.late",
+                        COUNTER,
+                        "changes",
+                        "changes that came after the traces which they needed were forgotten",
+                        Map.of()),
+                () -> node.replica().compaction().lateChanges());
         NODE.forEach(figure -> metrics.add(figure.meter, () -> figure.value.applyAsLong(node.stats())));
         metrics.add(
                 new Meter(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
+import org.crdt4j.replica.ReplicaBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 final class NodeCompactionTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final int LATEST_REMOVALS = 16;
 
     private final AtomicLong millis = new AtomicLong(1_700_000_000_000L);
     private final List<GossipNode> nodes = new ArrayList<>();
@@ -36,7 +36,11 @@ final class NodeCompactionTest {
     }
 
     private GossipNode start(String name) throws InterruptedException {
-        Replica replica = Replica.builder(name)
+        return start(Replica.builder(name));
+    }
+
+    private GossipNode start(ReplicaBuilder builder) throws InterruptedException {
+        Replica replica = builder
                 .time(() -> Instant.ofEpochMilli(millis.get()))
                 .open();
         GossipNode node = GossipNode.builder(replica)
@@ -58,7 +62,14 @@ final class NodeCompactionTest {
         }
     }
 
-    private static void churn(GossipNode node) {
+    /* These removals wait for every known replica, and for nothing else. */
+    private void churn(GossipNode node) {
+        removeKeys(node);
+        node.replica().compaction().watermark("map", Instant.ofEpochMilli(millis.incrementAndGet()));
+    }
+
+    private static void removeKeys(GossipNode node) {
+        node.replica().map("map").put("stays", "v");
         for (int key = 0; key < 100; key++) {
             node.replica().map("map").put(key, "v");
             node.replica().map("map").remove(key);
@@ -67,7 +78,7 @@ final class NodeCompactionTest {
 
     private static boolean isCompacted(GossipNode node) {
         Explanation map = node.replica().explain("map").orElseThrow();
-        return map.origins().stream().mapToLong(Explanation.Origin::dots).sum() == LATEST_REMOVALS;
+        return map.origins().stream().mapToLong(Explanation.Origin::dots).sum() == 1;
     }
 
     @Test
@@ -78,8 +89,24 @@ final class NodeCompactionTest {
         alone.replica().counterMap("counts").remove("key");
         await(
                 Duration.ofMinutes(5),
-                () -> isCompacted(alone) && alone.replica().stats().objects() == 1);
+                () -> isCompacted(alone) && alone.replica().explain("counts").isEmpty());
         assertEquals(1, alone.replica().stats().collected());
+    }
+
+    @Test
+    void nodesThatForget_dropRemovedKeys_andCountALateWrite() throws InterruptedException {
+        GossipNode eu = start(Replica.builder("eu").forgetAfter(Duration.ofDays(1)));
+        GossipNode us = start(Replica.builder("us").forgetAfter(Duration.ofDays(1)));
+        var registry = new SimpleMeterRegistry();
+        MicrometerMetrics.bind(us, registry);
+        Instant begin = Instant.ofEpochMilli(millis.get() - 1);
+        removeKeys(eu);
+        assertTrue(us.replica().await(eu.replica().version(), LIMIT));
+        await(Duration.ofHours(1), () -> isCompacted(eu) && isCompacted(us));
+
+        eu.replica().map("map").put(7, "late", begin);
+
+        await(Duration.ZERO, () -> registry.get("crdt4j.replica.compaction.late").functionCounter().count() == 1);
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.crdt4j.spaces.log.Entries;
 import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.snapshot.Copies;
-import org.crdt4j.spaces.snapshot.Milestones;
+import org.crdt4j.spaces.snapshot.ClientsMark;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
@@ -132,7 +132,7 @@ public final class SpaceHost implements Archive.Host {
     /** Records that a client has a space, and may come back with changes after any time. */
     public void expectLateChanges(LoadedSpace loaded) {
         if (!loaded.hasClients) {
-            Milestones.noteClients(store, loaded.name(), loaded.generation().number());
+            ClientsMark.set(store, loaded.name(), loaded.generation().number());
             loaded.hasClients = true;
         }
     }

@@ -245,10 +245,11 @@ public final class LoadedSpace extends Cached {
         return isSucceeded && unconfirmed.isEmpty();
     }
 
-    /** Removes what has expired. It does nothing while changes may be missing, as on a client, since they may have renewed an object. */
+    /** Removes what has expired or is to be forgotten. It does nothing while changes may be missing, as on a client, since they may have renewed an object. */
     public void expire() {
         if (!isBehind && !isStale() && !settings.isClient()) {
             replica.expire();
+            ReplicaLog.of(replica).forget(true);
         }
     }
 

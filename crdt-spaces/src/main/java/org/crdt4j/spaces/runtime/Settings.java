@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.runtime;
 
+import org.crdt4j.replica.ReplicaLog;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -32,16 +33,17 @@ public record Settings(
     /* by default, each replica would create a generator */
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Returns the builder of a replica for a space. It has a random identity until it resumes that of a lease. */
+    /** Returns the builder of a short-lived copy of a space. */
     public ReplicaBuilder replica(String space) {
-        return replica(space, 0); // other processes read the recent events from the log
+        return ReplicaLog.copy(replica(space, 0));
     }
 
+    /** Returns the builder of the replica of a loaded space. It has a random identity until it resumes that of a lease. */
     public ReplicaBuilder replica(String space, int recentEventBytes) {
         ReplicaBuilder builder =
                 Replica.builder(PrintableText.escape(space)).codec(codec).random(RANDOM);
         builder.recentEventBytes(recentEventBytes);
         configurations.forEach(each -> each.accept(builder));
-        return builder.storage(Storage.none()).id(ReplicaId.random(RANDOM));
+        return ReplicaLog.hosted(builder).storage(Storage.none()).id(ReplicaId.random(RANDOM));
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
+import org.crdt4j.replica.ReplicaLog;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.crdt4j.crdt.Stability;
@@ -31,6 +33,7 @@ public final class Snapshots {
     private final Archive archive;
     private final Diagnostics diagnostics;
     private final Jobs jobs;
+    private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
 
     public Snapshots(
             Settings settings,
@@ -55,16 +58,10 @@ public final class Snapshots {
     private void make(String space) {
         LoadedSpace loaded = spaces.cache.peek(space);
         long tail = loaded == null ? 0 : loaded.tail();
-        Milestones milestones = new Milestones(store, space);
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole)) {
-            List<byte[]> state = copies.stateOf(space, whole, copy -> {
-                if (!settings.isClient()) { // the log of a device says nothing about what others have seen
-                    compact(copy, milestones.stability(whole));
-                    milestones.add(whole, copy.version());
-                }
-            });
+            List<byte[]> state = copies.stateOf(space, whole, this::dropOldTraces);
             if (archive.snapshot(store, space, whole.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();
@@ -73,35 +70,14 @@ public final class Snapshots {
         }
         if (loaded != null) {
             loaded.snapshotMade(tail, bytes);
-            compactLoaded(space, whole.head, milestones.stability(whole));
         }
     }
 
-    /* a space that stays loaded never reads the snapshot */
-    private void compactLoaded(String space, Store.Head read, Stability stability) {
-        if (stability.seenByActive().isEmpty()) {
-            return;
-        }
-        spaces.reader.refresh(space);
-        LoadedSpace loaded = spaces.cache.acquireIfLoaded(space);
-        if (loaded == null) {
-            return;
-        }
-        try {
-            Store.Head reached = loaded.head();
-            if (reached.generation() == read.generation() && reached.position() >= read.position()) {
-                compact(loaded.replica(), stability);
-            }
-        } finally {
-            spaces.cache.releaseUnused(loaded);
-        }
-    }
-
-    /* texts and counters drop in the second pass what they have found in the first */
-    private static void compact(Replica replica, Stability stability) {
-        if (!stability.seenByActive().isEmpty() && replica.version().covers(stability.seenByActive())) {
-            replica.compact(stability);
-            replica.compact(stability);
+    private void dropOldTraces(Replica copy) {
+        ReplicaLog log = ReplicaLog.of(copy);
+        log.forget(false);
+        if (!hasWarnedOfTraces.get() && log.warnOfTraces()) {
+            hasWarnedOfTraces.set(true);
         }
     }
 

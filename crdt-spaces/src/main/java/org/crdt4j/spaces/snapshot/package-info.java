@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Whole states of a space. {@code Snapshots} replaces long logs and compacts what {@code Milestones} allows, and {@code Transfer} exports and
+ * Whole states of a space. {@code Snapshots} replaces long logs, and {@code Transfer} exports and
  * imports. Both work on the short-lived replicas of {@code Copies}.
  */
 @NullMarked

@@ -82,7 +82,7 @@ final class Alarm implements Runnable {
             report(found);
             for (Shard shard : shards.all()) {
                 if (closed.getCount() > 0) {
-                    shard.compact(newest(shard.partition).stamp().settled());
+                    shard.forget(false);
                 }
             }
         } catch (RuntimeException failure) {

@@ -55,7 +55,6 @@ final class Engine {
     Engine(KafkaObjectsBuilder builder, BiConsumer<Replica, Replica> replaced) {
         this.builder = builder;
         TopicLayout wanted = builder.layout();
-        Duration patience = builder.compactionPatience();
         clients = new Clients(builder.properties, wanted.timeout());
         Deque<Runnable> undo = new ArrayDeque<>(List.of(clients::close));
         Topics.Found topics;
@@ -84,7 +83,7 @@ final class Engine {
         opener = new ShardOpener(clients, layout, producer, this::open, instance, this::wakeMaintenance, receipts);
         var limits = new Cache.Limits(builder.idle, builder.openShards, builder.openBytes, layout.timeout());
         shards = new Shards(opener, limits, follower::refreshAssignment, replaced);
-        stateWriter = new StateWriter(clients, layout, shards, admin, patience);
+        stateWriter = new StateWriter(clients, layout, shards, admin);
         Compactor.Rules rules = builder.rules(topics.retention());
         compactor = new Compactor(clients, layout, stateWriter, rules, builder.groupProtocol());
         alarm = new Alarm(clients, layout, shards, rules);

@@ -81,6 +81,17 @@ public final class KafkaObjectsBuilder {
     }
 
     /**
+     * Drops the traces of removed data after some time, in every shard; see {@link ReplicaBuilder#forgetAfter}. By default they stay. To hear of
+     * changes that come later, call {@code replicas(replica -> replica.onLateChange(listener))}.
+     *
+     * @param time longer than an instance can be cut off from the brokers; the same at all instances
+     */
+    public KafkaObjectsBuilder forgetAfter(Duration time) {
+        Replica.builder(name).forgetAfter(time); // refuses a bad argument now
+        return replicas(replica -> replica.forgetAfter(time));
+    }
+
+    /**
      * Configures the replica of each open shard, for example its {@link ReplicaBuilder#retention}. The shard sets its identity and storage.
      *
      * @param configuration called at {@link #open}, and for each shard that is opened
@@ -215,10 +226,6 @@ public final class KafkaObjectsBuilder {
         return new TopicLayout(name, shards, together, timeout, 0);
     }
 
-    Duration compactionPatience() {
-        return ReplicaLog.compactionPatience(replica(name)).orElse(CENTURY);
-    }
-
     Compactor.Rules rules(Optional<Duration> ofBrokers) {
         return new Compactor.Rules(statesAfter, statesEvery, ofBrokers.orElse(retention), ofBrokers.isEmpty());
     }
@@ -231,7 +238,7 @@ public final class KafkaObjectsBuilder {
     ReplicaBuilder replica(String shard) {
         ReplicaBuilder builder = Replica.builder(shard);
         configurations.forEach(each -> each.accept(builder));
-        return builder;
+        return ReplicaLog.hosted(builder);
     }
 
     /**

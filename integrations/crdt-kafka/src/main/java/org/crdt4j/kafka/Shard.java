@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import org.crdt4j.replica.ReplicaLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Future;
@@ -27,7 +28,6 @@ final class Shard extends Cached implements Inbox.Own {
     private final Runnable onClosed;
     private volatile @Nullable Outbox outbox;
     private volatile boolean displaced;
-    private volatile VersionVector compacted = VersionVector.empty();
 
     /* whether the follower was told of it */
     volatile boolean isAnnounced;
@@ -51,16 +51,14 @@ final class Shard extends Cached implements Inbox.Own {
         resize(footprint.measure(replica));
     }
 
-    /** Drops the traces of removed data up to the settled version of a {@link Stamp}, unless that was done. */
-    void compact(VersionVector settled) {
-        if (!compacted.covers(settled)
-                && inbox.isComplete()
-                && replica.version().covers(settled)) {
-            compacted = settled;
-            /* any instance may be cut off for longer; some types need a second pass */
-            Stability stability = Stability.of(settled, settled, identity -> true);
-            replica.compact(stability);
-            replica.compact(stability);
+    /**
+     * Drops the traces of data that was removed long ago, if the application has chosen to forget.
+     *
+     * @param mayWrite whether this instance records the age of traces, which is a change of the shard
+     */
+    void forget(boolean mayWrite) {
+        if (inbox.isComplete()) {
+            ReplicaLog.of(replica).forget(mayWrite);
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
+import org.crdt4j.replica.ReplicaLog;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -37,14 +39,13 @@ final class StateWriter {
     private final TopicLayout layout;
     private final Shards shards;
     private final Admin admin;
-    private final Duration patience;
+    private final AtomicBoolean hasWarnedOfTraces = new AtomicBoolean();
     final AtomicLong written = new AtomicLong();
 
     /* runs between writing and committing the states; for tests */
     volatile Runnable beforeCommit = () -> {};
 
-    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin, Duration patience) {
-        this.patience = patience;
+    StateWriter(Clients clients, TopicLayout layout, Shards shards, Admin admin) {
         this.clients = clients;
         this.layout = layout;
         this.shards = shards;
@@ -102,11 +103,13 @@ final class StateWriter {
             return last; // a marker moves back only after a truncation: earlier changes may be gone
         }
         Replica replica = shard.replica;
+        shard.forget(!shard.inbox.hasEarlierReleaseSince(last.next())); // 0.2.0 does not cope with forgotten traces
+        if (!hasWarnedOfTraces.get() && ReplicaLog.of(replica).warnOfTraces()) {
+            hasWarnedOfTraces.set(true);
+        }
         VersionVector version = replica.version();
         boolean isBase = !last.hasStates() || last.isCopy() || last.needsNewBase();
-        Stamp before = shard.inbox.hasEarlierReleaseSince(last.next()) ? Stamp.NONE : last.stamp();
-        Stamp stamp = before.next(layout, shard.partition, version, patience);
-        shard.compact(stamp.settled());
+        Stamp stamp = new Stamp(layout.topicIds(), shard.partition);
         writer.beginTransaction();
         Bundle.Written states = Bundle.write(
                 writer,

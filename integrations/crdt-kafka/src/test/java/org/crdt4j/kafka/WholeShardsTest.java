@@ -105,22 +105,23 @@ final class WholeShardsTest {
     }
 
     @Test
-    void tracesOfRemovals_goOnlyAfterThePatience() throws Exception {
+    void tracesOfRemovals_goOnlyIfTheApplicationForgets() throws Exception {
         try (KafkaObjects a = builder(name, "a", 1).open()) {
             IntStream.range(0, 300)
                     .forEach(key -> a.<String, Integer>map("x/map").put("key " + key, key));
             IntStream.range(1, 300)
                     .forEach(key -> a.<String, Integer>map("x/map").remove("key " + key));
             writeStatesAfterAMillisecond(a);
-            assertTrue(writeStatesAfterAMillisecond(a).stamp().settled().isEmpty());
+            writeStatesAfterAMillisecond(a);
             long before = size(a);
+            assertTrue(before > 300 * "key 1".length(), before + " bytes");
             try (KafkaObjects b = builder(name, "b", 1)
-                    .replicas(replica -> replica.compactionPatience(Duration.ofMillis(1)))
+                    .forgetAfter(Duration.ofMillis(1))
                     .open()) {
-                Marker marker = writeStatesAfterAMillisecond(b);
+                writeStatesAfterAMillisecond(b); // records the age of the traces
+                writeStatesAfterAMillisecond(b);
                 assertTrue(size(b) < before / 5, size(b) + " of " + before);
-                a.engine().shards.all().get(0).compact(marker.stamp().settled()); // as the alarm does within minutes
-                assertTrue(size(a) < before / 5, size(a) + " of " + before);
+                Await.equal(true, () -> size(a) < before / 5);
                 a.<String, Integer>map("x/map").put("key 1", -1);
                 Await.equal(
                         Optional.of(-1), () -> b.<String, Integer>map("x/map").get("key 1"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.springframework.beans.factory.ObjectProvider;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
@@ -23,7 +24,7 @@ class CrdtMetricsAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(Spaces.class)
-    MeterBinder crdt4jSpacesMetrics(Spaces spaces) {
-        return new SpacesMeters(spaces);
+    MeterBinder crdt4jSpacesMetrics(Spaces spaces, ObjectProvider<LateChangeEvents> lateChanges) {
+        return new SpacesMeters(spaces, lateChanges.getIfAvailable());
     }
 }

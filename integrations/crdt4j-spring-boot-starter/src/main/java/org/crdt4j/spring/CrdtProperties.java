@@ -19,6 +19,7 @@ import org.springframework.util.unit.DataSize;
  * @param name Name of the instance in logs, metrics and the history of spaces. Each instance needs its own with TLS. By default spring.application.name.
  * @param values Classes that are stored as values, by number. The numbers start at 100, are the same at all instances, and never change.
  * @param timeToLive How long the objects with a name prefix stay after their last change, by prefix. Write the prefix in brackets, as in time-to-live[cart/]=30d.
+ * @param forgetAfter How long the traces of removed data stay, in the replica and in spaces. By default they stay, so that a late change always gets the right result.
  * @param storage Where the replica keeps its data.
  * @param node How the replica is synchronised with others.
  * @param spaces Data by user or document, in the database.
@@ -30,6 +31,7 @@ record CrdtProperties(
         @Nullable String name,
         @DefaultValue Map<Integer, Class<?>> values,
         @DefaultValue Map<String, Duration> timeToLive,
+        @Nullable Duration forgetAfter,
         @DefaultValue Storage storage,
         @DefaultValue Node node,
         @DefaultValue Spaces spaces,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.springframework.context.ApplicationEventPublisher;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -60,9 +61,13 @@ class ReplicaConfiguration {
             Environment environment,
             Codec codec,
             ObjectProvider<Storage> storages,
+            ApplicationEventPublisher events,
             ObjectProvider<ReplicaCustomizer> customizers) {
         ReplicaBuilder builder = Replica.builder(properties.nameIn(environment)).codec(codec);
         properties.timeToLive().forEach(builder::timeToLive);
+        if (properties.forgetAfter() != null) {
+            builder.forgetAfter(properties.forgetAfter()).onLateChange(events::publishEvent);
+        }
         Path directory = properties.storage().directory();
         storages.ifAvailable(storage -> {
             if (directory != null) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.springframework.context.ApplicationEventPublisher;
 import javax.sql.DataSource;
 import org.crdt4j.codec.Codec;
 import org.crdt4j.jdbc.JdbcStore;
@@ -30,12 +31,18 @@ class SpacesConfiguration {
     }
 
     @Bean
+    LateChangeEvents crdt4jLateChangesOfSpaces(ApplicationEventPublisher publisher) {
+        return new LateChangeEvents(publisher);
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     Spaces crdt4jSpaces(
             Store store,
             Codec codec,
             CrdtProperties properties,
             Environment environment,
+            LateChangeEvents lateChanges,
             ObjectProvider<SpacesCustomizer> customizers) {
         CrdtProperties.Spaces settings = properties.spaces();
         SpacesBuilder builder = Spaces.builder(properties.nameIn(environment))
@@ -46,6 +53,9 @@ class SpacesConfiguration {
                 .pollEvery(settings.pollEvery())
                 .patience(settings.patience());
         properties.timeToLive().forEach(builder::timeToLive);
+        if (properties.forgetAfter() != null) {
+            builder.forgetAfter(properties.forgetAfter()).replicas(replica -> replica.onLateChange(lateChanges));
+        }
         if (settings.memory() != null) {
             builder.memory(settings.memory().toBytes());
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.jspecify.annotations.Nullable;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,7 +11,7 @@ import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
 
 /** The figures of {@link SpacesStats} as meters {@code crdt4j.spaces.*}. */
-record SpacesMeters(Spaces spaces) implements MeterBinder {
+record SpacesMeters(Spaces spaces, @Nullable LateChangeEvents lateChanges) implements MeterBinder {
 
     private static final String PREFIX = "crdt4j.spaces.";
 
@@ -34,6 +35,11 @@ record SpacesMeters(Spaces spaces) implements MeterBinder {
         counter("fences", "Losses of the identity", SpacesStats::fences).register(registry);
         counter("losses", "Times that unconfirmed changes were dropped", SpacesStats::losses)
                 .register(registry);
+        if (lateChanges != null) {
+            FunctionCounter.builder(PREFIX + "late", lateChanges, events -> (double) events.count())
+                    .description("Changes that came after the traces which they needed were forgotten")
+                    .register(registry);
+        }
     }
 
     private Gauge.Builder<Spaces> gauge(String name, String description, ToLongFunction<SpacesStats> figure) {

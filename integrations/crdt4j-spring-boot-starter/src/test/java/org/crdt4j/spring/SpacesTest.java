@@ -128,7 +128,7 @@ final class SpacesTest {
         assertEquals(
                 "shop-1", spaces.space("user/ann").history().revisions(1).get(0).author());
         MeterRegistry registry = new SimpleMeterRegistry();
-        new SpacesMeters(spaces).bindTo(registry);
+        new SpacesMeters(spaces, null).bindTo(registry);
         assertTrue(registry.get("crdt4j.spaces.loads").functionCounter().count() >= 1);
         assertEquals(1, registry.get("crdt4j.spaces.storing").gauge().value());
     }

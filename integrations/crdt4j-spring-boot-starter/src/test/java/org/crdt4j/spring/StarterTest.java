@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
+import org.springframework.context.ApplicationListener;
+import org.crdt4j.replica.LateChange;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -88,6 +93,27 @@ final class StarterTest {
             replica.set("cart/ann").add("tea");
             assertTrue(addedAndDeleted.await(1, TimeUnit.MINUTES));
             assertEquals(Set.of("carton"), replica.names());
+        }
+    }
+
+    @Test
+    void forgetAfter_dropsTraces_andALateChangeIsAnApplicationEvent() throws InterruptedException {
+        try (ConfigurableApplicationContext application = Application.start(Nothing.class, "crdt4j.forget-after=1ms")) {
+            Replica replica = application.getBean(Replica.class);
+            BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+            application.addApplicationListener(ApplicationListener.forPayload(events::add));
+            replica.map("prices").put("milk", 1);
+            replica.map("prices").remove("tea");
+            long withTrace = replica.explain("prices").orElseThrow().bytes();
+            long end = System.nanoTime() + LONG.toNanos();
+            while (replica.explain("prices").orElseThrow().bytes() == withTrace) {
+                assertTrue(System.nanoTime() < end, "the trace stays");
+                replica.compact();
+            }
+
+            replica.map("prices").put("tea", 2, Instant.ofEpochSecond(1));
+
+            assertEquals("prices", ((LateChange) events.poll(1, TimeUnit.MINUTES)).object());
         }
     }
 

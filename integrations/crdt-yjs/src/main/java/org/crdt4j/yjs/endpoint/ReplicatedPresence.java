@@ -147,7 +147,7 @@ final class ReplicatedPresence {
             ReplicatedExpiringMap<Long, Map.Entry<Long, String>> map = objects.expiringMap(name);
             due.forEach((client, state) -> {
                 if (state.isGone()) {
-                    map.remove(client);
+                    map.withdraw(client); // a removal would leave a trace of every visit
                 } else {
                     map.put(client, Map.entry(state.clock(), state.json()), LEASE);
                 }

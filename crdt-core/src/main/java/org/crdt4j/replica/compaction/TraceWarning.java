@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.replica.compaction;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import org.crdt4j.causality.DotConsumer;
+import org.crdt4j.crdt.CausalCrdt;
+import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ReplicaState;
+import org.crdt4j.replica.upkeep.Upkeep;
+import org.crdt4j.set.RemoveWinsSet;
+
+/** Logs once that the traces of removed data outweigh the live data, and names the setting. Guarded by the replica's lock. */
+public final class TraceWarning implements Upkeep {
+
+    private static final Logger LOGGER = System.getLogger("org.crdt4j.replica");
+
+    /* fewer take less than a megabyte */
+    private static final long MANY = 5_000;
+    private static final long TIMES_THE_LIVE_DATA = 10;
+
+    private final String replica;
+    private final ReplicaState state;
+
+    /* Counting visits all data, so it is done only when the events have grown by half. */
+    private long nextAtEvents = MANY;
+
+    public TraceWarning(String replica, ReplicaState state) {
+        this.replica = replica;
+        this.state = state;
+    }
+
+    @Override
+    public void beforeDigest() {
+        long events = eventsOf(state);
+        if (events >= nextAtEvents) {
+            nextAtEvents = warn(replica, state) ? Long.MAX_VALUE : events + events / 2;
+        }
+    }
+
+    private static long eventsOf(ReplicaState state) {
+        long[] events = {0};
+        state.version().forEach((origin, last) -> events[0] += last);
+        return events[0];
+    }
+
+    @Override
+    public void beforeDeltas() {
+        beforeDigest();
+    }
+
+    /* a node without peers creates no digests */
+    @Override
+    public void onTick() {
+        if (state.identity().lastEvent() >= nextAtEvents) {
+            beforeDigest();
+        }
+    }
+
+    /** Counts the entries of all objects, and logs the warning if there are many traces among them; returns whether it did. */
+    public static boolean warn(String replica, ReplicaState state) {
+        if (eventsOf(state) < MANY) {
+            return false;
+        }
+        long live = 0;
+        long traces = 0;
+        for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
+            long[] counts = entry.hold(TraceWarning::entriesOf);
+            live += counts[0];
+            traces += Math.max(0, counts[1] - counts[0]);
+        }
+        if (traces < Math.max(MANY, TIMES_THE_LIVE_DATA * live)) {
+            return false;
+        }
+        LOGGER.log(
+                Level.WARNING,
+                "{0}: removed data has left about {1} traces, beside {2} entries of live data. They are kept so that a late change always"
+                        + " gets the right result. To drop them after some time, set forgetAfter(Duration) on the builder,"
+                        + " or crdt4j.forget-after in Spring Boot",
+                replica,
+                traces,
+                live);
+        return true;
+    }
+
+    /* returns the visible entries and all entries; the setting does not drop those of a remove-wins set */
+    private static long[] entriesOf(Object live) {
+        if (!(live instanceof CausalCrdt<?, ?> causal)) {
+            return new long[] {1, 1};
+        }
+        long[] counts = {0, 0};
+        causal.forEachVisibleDot((DotConsumer.OfRuns) (origin, low, high) -> counts[0]++);
+        if (!(live instanceof RemoveWinsSet<?>)) {
+            causal.frozenStore().forEachDot((DotConsumer.OfRuns) (origin, low, high) -> counts[1]++);
+        }
+        return counts;
+    }
+}
