@@ -23,7 +23,8 @@
  * examples; docs/guide/own-types.md explains it, and how to use it in a replica.
  *
  * <p>Start at {@link org.crdt4j.testkit.Subject} and {@link org.crdt4j.testkit.Laws}; operation-based types use {@link
- * org.crdt4j.testkit.OperationLaws}. {@link org.crdt4j.testkit.CostLaws} checks that an operation costs what it changes.
+ * org.crdt4j.testkit.OperationLaws}. {@link org.crdt4j.testkit.CostLaws} checks that an operation costs what it changes, and
+ * {@link org.crdt4j.testkit.TwinLaws} that compaction changes no value.
  */
 @NullMarked
 package org.crdt4j.testkit;
