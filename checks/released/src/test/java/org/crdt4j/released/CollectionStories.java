@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
+import org.crdt4j.map.LastWriterWinsMap;
 import org.crdt4j.net.storage.Durability;
 import org.crdt4j.net.storage.DurableStorage;
 import org.crdt4j.replica.Replica;
@@ -30,6 +31,10 @@ public final class CollectionStories implements Stories {
     public Map<String, Supplier<String>> programs(Path stored) {
         return Map.ofEntries(
                 Map.entry("late put into a stored map", () -> latePutIntoAStoredMap(stored)),
+                Map.entry("first put with its own time", this::firstPutWithItsOwnTime),
+                Map.entry("older put of a newcomer", this::olderPutOfANewcomer),
+                Map.entry("older writes of a retired replica", this::olderWritesOfARetiredReplica),
+                Map.entry("reset during a long absence", this::resetDuringALongAbsence),
                 Map.entry("deletion beside a change", this::deletionBesideAChange),
                 Map.entry("leases", () -> leases(true)),
                 Map.entry("leases without expire()", () -> leases(false)),
@@ -72,6 +77,11 @@ public final class CollectionStories implements Stories {
         }
     }
 
+    private String firstPutWithItsOwnTime() {
+        forEachBus(bus -> ann.map("places").put(bus, "depot"));
+        return latePutAfterRemovals(ann, bob);
+    }
+
     private String latePutAfterRemovals(Replica remover, Replica lateWriter) {
         Instant measured = cluster.tick();
         forEachBus(bus -> remover.map("places").remove(bus));
@@ -79,6 +89,44 @@ public final class CollectionStories implements Stories {
         lateWriter.map("places").put("bus 0", "harbour", at(measured));
         cluster.sync(remover, bob);
         return Subjects.text(bob.map("places").snapshot());
+    }
+
+    private String olderPutOfANewcomer() {
+        cyd.map("places").put("bus 0", "harbour");
+        forEachBus(bus -> ann.map("places").put(bus, "depot"));
+        forEachBus(bus -> ann.map("places").remove(bus));
+        cluster.pass(A_WHILE, ann, bob);
+        cluster.sync(ann, bob, cyd);
+        return Subjects.text(ann.map("places").snapshot());
+    }
+
+    private String olderWritesOfARetiredReplica() {
+        var type = LastWriterWinsMap.<String, String>type();
+        forEachBus(bus -> cyd.lastWriterWinsSet("running").add(bus));
+        forEachBus(bus -> cyd.mapOf("cities", type).update("Oslo", places -> places.put(bus, "depot")));
+        cluster.pass(A_WHILE, ann, bob, cyd);
+        cyd.lastWriterWinsSet("running").add("bus 0");
+        cyd.mapOf("cities", type).update("Oslo", places -> places.put("bus 0", "harbour"));
+        ann.retire(cyd.id());
+        forEachBus(bus -> ann.lastWriterWinsSet("running").remove(bus));
+        forEachBus(bus -> ann.mapOf("cities", type).update("Oslo", places -> places.remove(bus)));
+        cluster.pass(Duration.ofDays(10), ann, bob);
+        cluster.pass(A_WHILE, ann, bob, cyd);
+        return Subjects.text(List.of(
+                ann.lastWriterWinsSet("running").snapshot(),
+                ann.mapOf("cities", type).snapshot()));
+    }
+
+    private String resetDuringALongAbsence() {
+        cyd.counter("fines").increment(300);
+        cluster.pass(A_WHILE, ann, bob, cyd);
+        cyd.counter("fines").increment(2);
+        ann.counter("fines").reset();
+        cluster.pass(A_WHILE, ann, bob);
+        ann.retire(cyd.id());
+        cluster.pass(Duration.ofDays(200), ann, bob);
+        cluster.pass(A_WHILE, ann, bob, cyd);
+        return String.valueOf(ann.counter("fines").value());
     }
 
     private String deletionBesideAChange() {
