@@ -22,9 +22,11 @@ public final class Milestones {
 
     private final InternalSet<Milestone> stored;
     private final Received received;
+    private final LocalIdentity identity;
     private final HybridClock clock;
     private final Set<String> withLateChanges = new LinkedHashSet<>();
 
+    private int moves;
     private List<Milestone> read = List.of();
     private List<Forgotten> declared = List.of();
     private Forgotten forgotten = Forgotten.NOTHING;
@@ -32,7 +34,8 @@ public final class Milestones {
     /* A later write removes them from the set. A replica that replays a log has not dropped them by then. */
     private MutableCausalContext oldTraces = new MutableCausalContext();
 
-    Milestones(ObjectStore objects, Received received, HybridClock clock) {
+    Milestones(ObjectStore objects, Received received, LocalIdentity identity, HybridClock clock) {
+        this.identity = identity;
         this.clock = clock;
         this.stored = new InternalSet<>(objects, OBJECT, Milestone::parse);
         this.received = received;
@@ -56,6 +59,12 @@ public final class Milestones {
     @SuppressWarnings("ReferenceEquality") // the list is the same object until it changes
     public Forgotten forgotten() {
         List<Milestone> all = stored.elements();
+        if (moves != identity.moves()) { // the dots that were read before may stand for other changes now
+            moves = identity.moves();
+            forgotten = Forgotten.NOTHING;
+            oldTraces = new MutableCausalContext();
+            read = List.of();
+        }
         if (all != read) {
             read = all;
             declared = all.stream()

@@ -106,7 +106,7 @@ public final class ReplicaState {
 
     public Milestones milestones() {
         if (milestones == null) {
-            milestones = new Milestones(objects, received, settings.clock());
+            milestones = new Milestones(objects, received, identity, settings.clock());
         }
         return milestones;
     }
