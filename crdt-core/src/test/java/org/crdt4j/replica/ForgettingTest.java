@@ -343,6 +343,19 @@ final class ForgettingTest {
     }
 
     @Test
+    void manyNotesOnExpiredObjects_areLoggedToo() {
+        Replica plain = cluster.builder("plain").timeToLive("visit/", Duration.ofMinutes(1)).open();
+        for (int visit = 0; visit < 6_000; visit++) {
+            plain.set("visit/" + visit).add("page");
+        }
+        plain.expire();
+        cluster.advance(Duration.ofHours(1));
+        plain.expire();
+
+        assertEquals(1, logOf(plain::digest).size());
+    }
+
+    @Test
     void muchLiveData_isNotLogged() {
         Replica plain = cluster.builder("plain").open();
         for (int key = 0; key < 20_000; key++) {

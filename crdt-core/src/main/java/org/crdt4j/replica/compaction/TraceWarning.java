@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
+import org.crdt4j.replica.store.ObjectNames;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.crdt4j.causality.DotConsumer;
@@ -66,8 +67,9 @@ public final class TraceWarning implements Upkeep {
         long traces = 0;
         for (ObjectEntry<?, ?, ?> entry : state.objects().all()) {
             long[] counts = entry.hold(TraceWarning::entriesOf);
-            live += counts[0];
-            traces += Math.max(0, counts[1] - counts[0]);
+            long visible = ObjectNames.isInternal(entry.name()) ? 0 : counts[0]; // such as the notes on expired objects
+            live += visible;
+            traces += Math.max(0, counts[1] - visible);
         }
         if (traces < Math.max(MANY, TIMES_THE_LIVE_DATA * live)) {
             return false;
