@@ -28,6 +28,7 @@ public final class OldTraces {
     private final DotCover recorded;
     private final boolean isByAgeAlone;
     private final List<Range> found = new ArrayList<>();
+    private final List<Range> stillThere = new ArrayList<>();
     private final List<Range> discarded = new ArrayList<>();
 
     /**
@@ -64,7 +65,9 @@ public final class OldTraces {
     /* the range is alike in both covers */
     boolean isOld(ReplicaId origin, long low, long high) {
         boolean isOld = old.covers(origin, low);
-        if (!isOld && !recorded.covers(origin, low)) {
+        if (isOld) {
+            stillThere.add(new Range(origin, low, high));
+        } else if (!recorded.covers(origin, low)) {
             found.add(new Range(origin, low, high));
         }
         return isOld;
@@ -84,6 +87,11 @@ public final class OldTraces {
     /** Returns the traces that the pass has met and whose age is not recorded. */
     public CausalContext found() {
         return dotsOf(found);
+    }
+
+    /** Returns the old traces that the pass has met. A text may need some as parents of its characters, and can drop them only later. */
+    public CausalContext stillThere() {
+        return dotsOf(stillThere);
     }
 
     private static CausalContext dotsOf(List<Range> ranges) {

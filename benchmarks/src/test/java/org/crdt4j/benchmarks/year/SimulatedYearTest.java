@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.benchmarks.year;
 
+import org.crdt4j.causality.ReplicaId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -116,7 +117,7 @@ final class SimulatedYearTest {
             lateSession = churn.liveSessions().get(0);
             ship.map("sessions").put(lateSession, "changed at sea, and removed later");
         } else if (day == RETURNS) {
-            assertEquals(Set.of(ship.id()), eu.compaction().waitsFor().keySet());
+            assertEquals(List.of(ship.id()), silentForDays());
             compare(List.of(eu, us, ship));
             assertTrue(us.text("notes").toString().contains("written at sea"));
             assertTrue(eu.compaction().lateChanges() > 0, "the ship was away for longer than the replicas remember");
@@ -208,7 +209,15 @@ final class SimulatedYearTest {
         assertFalse(eu.names().contains("cart/0"));
         assertEquals(
                 7, eu.names().stream().filter(name -> name.startsWith("draft/")).count());
-        assertEquals(Map.of(), eu.compaction().waitsFor());
+        assertEquals(List.of(), silentForDays());
+    }
+
+    /* The others report only twice a day, so they may lack the latest milestone. */
+    private List<ReplicaId> silentForDays() {
+        return eu.compaction().waitsFor().entrySet().stream()
+                .filter(silence -> silence.getValue().toDays() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** A storage that was set back to a backup. */

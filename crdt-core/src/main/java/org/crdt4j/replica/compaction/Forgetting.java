@@ -164,7 +164,7 @@ timeline.takeOldTraces(), timeline.recordedTraces(),                setting.isBy
         passed = present.horizon;
         if (present.events == Events.REMOVALS_AND_MILESTONE && timeline.isWriteDue(now)) {
             Forgotten before = timeline.forgotten();
-            timeline.write(now, present.traces.found());
+            timeline.write(now, present.traces);
             if (!timeline.forgotten().equals(before)) {
                 start(known.get(), Events.REMOVALS);
             }

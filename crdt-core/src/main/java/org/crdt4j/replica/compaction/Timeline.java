@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
+import org.crdt4j.crdt.OldTraces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -97,12 +98,12 @@ final class Timeline {
         return !recorded.join(stored().clock()).covers(state.version());
     }
 
-    /** Records the present version and some traces, and declares as forgotten what is old enough. */
-    void write(long now, CausalContext traces) {
+    /** Records the present version and the traces that a pass has met, and declares as forgotten what is old enough. */
+    void write(long now, OldTraces traces) {
         List<Milestone> added = new ArrayList<>();
         if (hasNewEvents(now)) {
             added.add(Milestone.of(Kind.EVENTS, now, state.received().shortVersion()));
-            added.addAll(Milestone.ofTraces(now, traces));
+            added.addAll(Milestone.ofTraces(now, traces.found()));
         }
         List<Milestone> old = oldEnough(now);
         List<Milestone> removed = old.isEmpty()
@@ -110,6 +111,7 @@ final class Timeline {
                 : stored().elements().stream().filter(this::isCovered).toList();
         if (!old.isEmpty()) {
             added.add(declaration(old));
+            added.addAll(Milestone.ofTraces(0, traces.stillThere())); // they stay old although their milestones go
         }
         if (added.isEmpty()) {
             return;
