@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.store.Metric;
-import org.crdt4j.replica.compaction.TraceWarning;
-import org.crdt4j.replica.compaction.LateChanges;
-import org.crdt4j.replica.compaction.ForgetAfter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +31,10 @@ import org.crdt4j.error.CrdtException;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.compaction.Automation;
 import org.crdt4j.replica.compaction.Compactor;
+import org.crdt4j.replica.compaction.ForgetAfter;
+import org.crdt4j.replica.compaction.LateChanges;
 import org.crdt4j.replica.compaction.Retention;
+import org.crdt4j.replica.compaction.TraceWarning;
 import org.crdt4j.replica.exchange.ExchangeFile;
 import org.crdt4j.replica.exchange.Incoming;
 import org.crdt4j.replica.exchange.Reception;
@@ -58,6 +57,7 @@ import org.crdt4j.replica.repair.Mending;
 import org.crdt4j.replica.repair.Reconciliation;
 import org.crdt4j.replica.rights.Reclaiming;
 import org.crdt4j.replica.rights.RightsRequests;
+import org.crdt4j.replica.store.Metric;
 import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaSettings;
@@ -165,7 +165,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
                 state, unconfirmed, replicaLock, waiters, updates, journal, time, builder.identities);
         automation = newAutomation(builder);
         reclaiming = new Reclaiming(state.identity(), state.objects(), updates);
-        expiry = new Expiry(state, updates, lookup, listeners, journal, time, builder.timesToLive);
+        ForgetAfter forgetting = builder.forgetting();
+        long notesKeptMillis = forgetting == null ? Long.MAX_VALUE : forgetting.millis();
+        expiry = new Expiry(state, updates, lookup, listeners, journal, time, builder.timesToLive, notesKeptMillis);
         mending = new Mending(state, updates, listeners);
         Upkeep lateChanges = builder.role == ReplicaBuilder.Role.COPY
                 ? Upkeep.NONE
@@ -289,7 +291,9 @@ public final class Replica implements ReplicaObjects, ReplicaExchange, AutoClose
 
     private Upkeep newTraceWarning(ReplicaBuilder builder) {
         boolean isDefault = builder.forgetting() == null && builder.compactsAutomatically;
-        return isDefault && builder.role == ReplicaBuilder.Role.INDEPENDENT ? new TraceWarning(name, state) : Upkeep.NONE;
+        return isDefault && builder.role == ReplicaBuilder.Role.INDEPENDENT
+                ? new TraceWarning(name, state)
+                : Upkeep.NONE;
     }
 
     private Listeners newListeners() {

@@ -304,6 +304,17 @@ final class TimeToLiveTest {
     }
 
     @Test
+    void notesOfExpiries_areDroppedWithForgetAfter() {
+        Replica forgetting = builder(3).forgetAfter(Duration.ofDays(2)).open();
+        for (int day = 0; day < 200; day++) {
+            forgetting.set("cart/guest/" + day).add("tea");
+            pass(Duration.ofDays(1), forgetting);
+        }
+        int objects = forgetting.state().objects().size();
+        assertTrue(objects < 12, objects + " objects");
+    }
+
+    @Test
     void onlyTheNotesOfExpiries_stay() {
         for (int day = 0; day < 200; day++) {
             eu.set("cart/guest/" + day).add("tea");

@@ -69,6 +69,7 @@ public final class Expiry implements Upkeep {
     /* the changes since the last round; a round does more than that, so it keeps up however rare rounds are */
     private int changes;
 
+    /** Creates the expiry of a replica. The notes on expired objects stay if their time is {@link Long#MAX_VALUE}. */
     public Expiry(
             ReplicaState state,
             Updates updates,
@@ -76,7 +77,8 @@ public final class Expiry implements Upkeep {
             Listeners listeners,
             Journal journal,
             InstantSource time,
-            Map<String, Duration> timesToLive) {
+            Map<String, Duration> timesToLive,
+            long notesKeptMillis) {
         this.settings = state.settings();
         this.identity = state.identity();
         this.counters = state.counters();
@@ -86,7 +88,7 @@ public final class Expiry implements Upkeep {
         leases = new Leases(state.objects(), updates);
         nested = new NestedLeases(state.objects(), identity, updates);
         contact = new Contact(identity, state.received(), state.counters());
-        log = new ExpiryLog(state.objects(), identity, updates, time, Long.MAX_VALUE);
+        log = new ExpiryLog(state.objects(), identity, updates, time, notesKeptMillis);
         rescue = timesToLive.isEmpty()
                 ? null
                 : new Rescue(state, log, new Reviver(identity, updates, lookup, listeners, log));
