@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.compaction.TraceWarning;
-import org.crdt4j.replica.compaction.Automation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +24,8 @@ import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.compaction.TraceWarning;
 import org.crdt4j.replica.inspect.HeapSize;
 import org.crdt4j.replica.listen.ObjectImage;
 import org.crdt4j.replica.message.Message;
@@ -327,7 +327,7 @@ public final class ReplicaLog {
         }
         int most =
                 Math.max(maxBytes, Math.min(wholeBytes, state.codec().limits().maxMessageBytes()));
-        return lock.changing(() -> uploads.since(state.received().complete(seen), maxBytes, most, stored));
+        return atomically(() -> uploads.since(state.received().complete(seen), maxBytes, most, stored));
     }
 
     /** Like the other form, for a replica whose own log is not at hand. */

@@ -80,7 +80,7 @@ final class Engine {
                 settings, store, leases, spaces, threads, new Signals(store, threads.readers, diagnostics));
         archive = new Archive(host, settings.history());
         snapshots = new Snapshots(settings, store, spaces, archive, threads.snapshots, diagnostics);
-        upkeep = new Upkeep(settings, spaces, threads.timer, diagnostics);
+        upkeep = new Upkeep(settings, spaces, threads.timer, threads.readers, diagnostics);
         strandedRights = new StrandedRights(settings, store, diagnostics);
         rights = new RightsFetcher(settings, store, leases, spaces, strandedRights, threads.readers, diagnostics);
         if (server == null) {

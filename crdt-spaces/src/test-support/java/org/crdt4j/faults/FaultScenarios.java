@@ -266,6 +266,24 @@ public abstract class FaultScenarios {
     }
 
     @Test
+    public void snapshot_ofALoadedSpace_hasExactlyTheEntriesUpToItsPosition() {
+        Running one = deaf();
+        Space ann = one.space("ann");
+        addStored(ann, "milk");
+        Line.Held read = one.line().holdAfter("read");
+        stored(ann, () -> ann.register("filler").assign(FILLER));
+        read.awaitArrival();
+        addStored(ann, "tea"); // only the loaded space has it, not the read
+
+        read.resume();
+        until(() -> one.spaces().stats().snapshots() == 1);
+
+        Store.Log log = processes.store.read("ann", 0);
+        assertEquals(3, log.snapshot().position() + log.entries().size());
+        assertEquals(Set.of("milk", "tea"), cart(deaf().space("ann")));
+    }
+
+    @Test
     public void commitInDoubt_isRepeated_andCountsOnce() {
         Running one = processes.start();
         Space ann = one.space("ann");

@@ -135,6 +135,29 @@ final class LostCommitsTest {
     }
 
     @Test
+    void snapshotBeforeTheFailoverIsNoticed_keepsTheEntriesThatTheLoadedSpaceHasSkipped() {
+        Running shop = devices.server(database).process();
+        add(shop.space("notes"), "old");
+        Store standby = Devices.backup(database);
+        add(shop.space("notes"), "lost");
+        Running first = devices.server(standby).process();
+        add(first.space("notes"), "skipped");
+        first.line().cut(); // so that it makes no snapshot
+        Running other = devices.server(standby).process();
+        Line.Held itsSnapshot = other.line().holdBefore("snapshot");
+        stored(
+                other.space("notes"),
+                () -> other.space("notes").register("filler").assign("x".repeat(20_000)));
+        itsSnapshot.awaitArrival();
+        shop.line().failOverTo(standby);
+
+        shop.space("notes").refresh();
+        until(() -> shop.spaces().stats().snapshots() == 1);
+
+        assertEquals(Set.of("old", "skipped"), items(devices.server(standby).space("notes")));
+    }
+
+    @Test
     void uploadThatTheServerHasSkipped_isNotConfirmed_andIsSentAgain() {
         Server server =
                 devices.server(database, builder -> builder.unloadAfter(Duration.ofMillis(1)), limits -> limits);

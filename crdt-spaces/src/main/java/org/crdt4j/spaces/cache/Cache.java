@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -93,8 +94,10 @@ public final class Cache<K, V extends Cached> {
     private final Source<K, V> source;
     private final Map<K, Slot> slots = new ConcurrentHashMap<>();
 
-    /* Both are guarded by the first: the slots with a value in the order in which they are offered for unloading, and those being loaded. */
+    /* The slots with a value, in the order in which they are offered for unloading. No lock is taken under its monitor. */
     private final Set<Slot> loaded = new LinkedHashSet<>();
+
+    @GuardedBy("loaded")
     private final Set<Slot> loading = new LinkedHashSet<>();
 
     private volatile long drainAt = System.nanoTime();
@@ -120,6 +123,12 @@ public final class Cache<K, V extends Cached> {
     public @Nullable V acquireIfLoaded(K key) {
         Slot slot = slots.get(key);
         return slot == null ? null : hold(slot, false);
+    }
+
+    /** Like {@link #acquireIfLoaded}, but never waits or loads. Returns null if the value is stale or the cache is closed. */
+    public @Nullable V acquireIfReady(K key) {
+        V value = peek(key);
+        return value != null && !isClosed && !value.isStale() && value.tryHold() ? value : null;
     }
 
     /* returns null if the slot has left the cache, or is empty and is not to be filled */
@@ -320,7 +329,7 @@ public final class Cache<K, V extends Cached> {
         }
         try {
             V value = slot.value;
-            /* users are barred first, so that none makes a change after the check */
+            /* New users are refused first, so that none makes a change after the check. */
             if (value == null || slot.pins.get() > 0 || !value.holders.compareAndSet(1, 0)) {
                 return false;
             }
@@ -336,7 +345,7 @@ public final class Cache<K, V extends Cached> {
         }
     }
 
-    /* admits users again if not */
+    /* If the value has to stay, this admits users again. */
     private boolean mayLeave(V value, boolean drains) {
         boolean mayLeave = false;
         try {

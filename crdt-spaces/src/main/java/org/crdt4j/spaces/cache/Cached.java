@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -17,7 +18,10 @@ public abstract class Cached {
     /* whether it was used again since the cache last looked for something to unload */
     volatile boolean isWanted;
 
+    @GuardedBy("this")
     private long bytes;
+
+    @GuardedBy("this")
     private boolean isGone;
 
     /** Creates a value that counts towards the budget of a cache. */
@@ -33,10 +37,10 @@ public abstract class Cached {
         return false;
     }
 
-    /** Called while nobody uses it, before it is asked whether it is confirmed. May make last changes. */
+    /** Called while it has no user, before it is asked whether it is confirmed. May make last changes. */
     protected void beforeUnloading() {}
 
-    /** Whether the log has all its changes. Must not block. Only called while nobody uses the value. */
+    /** Whether the log has all its changes. Must not block. Only called while the value has no user. */
     protected abstract boolean isConfirmed();
 
     /** Returns a future that completes when the log has all its changes. */
@@ -44,6 +48,11 @@ public abstract class Cached {
 
     /** Called once, after it has left the cache and its last user has released it. Must not run code of the application. */
     protected abstract void close();
+
+    /** Whether the caller is not its only user. Another may be code of the application, which can keep its lock for any time. */
+    public final boolean isUsedByOthers() {
+        return holders.get() > 2;
+    }
 
     /** Sets how much of the budget it takes. */
     public final synchronized void resize(long newBytes) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,9 +16,17 @@ public final class Confirmations {
     private record Waiter(long number, CompletableFuture<Void> future) {}
 
     private final Executor callbacks;
+
+    @GuardedBy("this")
     private List<Waiter> waiting = List.of();
+
+    @GuardedBy("this")
     private int pruneAt = LEAST_TO_PRUNE;
+
+    @GuardedBy("this")
     private long confirmed;
+
+    @GuardedBy("this")
     private @Nullable RuntimeException failure;
 
     /**

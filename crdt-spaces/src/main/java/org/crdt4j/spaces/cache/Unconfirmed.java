@@ -290,9 +290,8 @@ public final class Unconfirmed {
                 : new Batch(lastNumber, runs, local.origin, local.lastEvent);
     }
 
-    /** Records that the log has a batch. */
+    /** Completes the futures of a batch that was {@linkplain #remove removed} because the log has it. */
     public void confirm(Batch batch) {
-        remove(batch);
         confirmations.confirm(batch.number);
     }
 
@@ -308,7 +307,8 @@ public final class Unconfirmed {
         });
     }
 
-    private synchronized void remove(Batch batch) {
+    /** Takes a batch out, because it needs no further commit. */
+    public synchronized void remove(Batch batch) {
         if (batch.lastOrigin != null) {
             setStored(batch.lastOrigin, batch.lastEvent);
         }

@@ -11,7 +11,7 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>A value is unloaded only while nobody uses it and all its changes are confirmed. The next one continues its event numbers.
+ *   <li>A value is unloaded only while it has no user and all its changes are confirmed. The next one continues its event numbers.
  *   <li>Using a value holds a count and no lock, so code that uses several cannot deadlock here.
  * </ul>
  */

@@ -302,6 +302,11 @@ public final class LoadedSpace extends Cached {
         });
     }
 
+    /** Whether a commit of this copy has ended at a head or after it. */
+    public synchronized boolean hasCommittedUpTo(Head reached) {
+        return committedUpTo >= reached.position();
+    }
+
     /** Returns a token of all that the replica has. */
     public ReadToken readToken() {
         OwnEvents events = own;
@@ -347,6 +352,7 @@ public final class LoadedSpace extends Cached {
             if (events != null && events.readUpTo(read.head.position())) {
                 changed.accept(this);
             }
+            measureIfDue();
         }
     }
 
@@ -421,13 +427,14 @@ public final class LoadedSpace extends Cached {
         }
         OwnEvents events = batch.hasLocalEvents() ? own : null;
         if (events != null) {
-            lease().wrote(name, after); // before the confirmation lets the space be unloaded
+            lease().wrote(name, after); // before the space can be unloaded
         }
-        snapshotIfDue(); // before the confirmation too, since closing waits only for the snapshots that are due by then
-        unconfirmed.confirm(batch);
+        unconfirmed.remove(batch);
         if (events != null) {
             events.endCommit();
         }
+        snapshotIfDue(); // before the confirmation, since closing waits only for the snapshots that are due by then
+        unconfirmed.confirm(batch);
         account();
         return follows;
     }

@@ -89,7 +89,7 @@ final class OwnEvents {
         return Objects.requireNonNullElse(takeover, Map.of());
     }
 
-    /** Records that the commit has succeeded, after its events were confirmed. */
+    /** Records that the commit has succeeded, after its events were recorded as stored. */
     void endCommit() {
         takeover = null;
         isCommitInDoubt = false;

@@ -11,6 +11,7 @@ import org.crdt4j.spaces.log.LogRead;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.Store.Head;
+import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
 
 /** Keeps the loaded spaces up to date with the store, and replaces those that are stale. Thread-safe. */
@@ -102,9 +103,10 @@ public final class Reader {
             writer.verify(loaded.lease(), loaded.name(), known);
         } else if (read.head.generation() != known.generation()) {
             loaded.end(Reason.DELETED);
+        } else if (loaded.isUsedByOthers()) { // waiting for a long update must not use up the readers
+            ApplicationCode.run(() -> loaded.take(read, hints));
         } else {
             loaded.take(read, hints);
-            loaded.measureIfDue();
         }
         return !loaded.isStale();
     }

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.loaded;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
+import org.crdt4j.spaces.threads.ApplicationCode;
+import org.crdt4j.spaces.threads.Jobs;
 
 /** The work that open spaces do at intervals. Thread-safe. */
 public final class Upkeep {
@@ -23,16 +27,25 @@ public final class Upkeep {
     private final Reader reader;
     private final ScheduledExecutorService timer;
     private final Diagnostics diagnostics;
+    private final Jobs quickJobs;
+    private final Jobs thoroughJobs;
 
     /* used by one round at a time */
     private long rounds;
 
-    public Upkeep(Settings settings, LoadedSpaces spaces, ScheduledExecutorService timer, Diagnostics diagnostics) {
+    public Upkeep(
+            Settings settings,
+            LoadedSpaces spaces,
+            ScheduledExecutorService timer,
+            Executor readers,
+            Diagnostics diagnostics) {
         this.settings = settings;
         cache = spaces.cache;
         reader = spaces.reader;
         this.timer = timer;
         this.diagnostics = diagnostics;
+        quickJobs = jobs(readers, false);
+        thoroughJobs = jobs(readers, true);
     }
 
     public void start() {
@@ -80,22 +93,43 @@ public final class Upkeep {
         }
     }
 
-    /* In a cluster, the node triggers this work of a replica. */
+    /* A space that is in use may be locked by a long update, so it gets a task of its own. */
     private void maintain(String space, boolean isThorough) {
-        LoadedSpace loaded = cache.acquireIfLoaded(space);
-        if (loaded == null) {
-            return;
-        }
-        try {
-            loaded.expire();
-            if (isThorough) {
-                byte[] unused = loaded.replica().digest();
-                loaded.replica().trim();
-                long unusedBytes = loaded.heapBytes();
+        withLoaded(space, loaded -> {
+            if (loaded.isUsedByOthers()) {
+                (isThorough ? thoroughJobs : quickJobs).request(space);
+            } else {
+                maintain(loaded, isThorough);
             }
-            loaded.measureIfDue();
-        } finally {
-            cache.releaseUnused(loaded);
+        });
+    }
+
+    private Jobs jobs(Executor executor, boolean isThorough) {
+        return new Jobs(
+                executor,
+                space -> withLoaded(space, loaded -> ApplicationCode.run(() -> maintain(loaded, isThorough))),
+                failure -> diagnostics.failed("the upkeep of a space has failed", failure));
+    }
+
+    private void withLoaded(String space, Consumer<LoadedSpace> work) {
+        LoadedSpace loaded = cache.acquireIfLoaded(space);
+        if (loaded != null) {
+            try {
+                work.accept(loaded);
+            } finally {
+                cache.releaseUnused(loaded);
+            }
         }
+    }
+
+    /* In a cluster, the node triggers this work of a replica. */
+    private static void maintain(LoadedSpace loaded, boolean isThorough) {
+        loaded.expire();
+        if (isThorough) {
+            byte[] unused = loaded.replica().digest();
+            loaded.replica().trim();
+            long unusedBytes = loaded.heapBytes();
+        }
+        loaded.measureIfDue();
     }
 }

@@ -61,6 +61,12 @@ public final class LogRead {
         }
     }
 
+    /** Returns what a read would be if the log had a snapshot with a state at a head, and nothing after it. */
+    public static LogRead ofState(String space, Store.Head head, List<byte[]> state) {
+        return new LogRead(
+                new Store.Log(head, new Store.Snapshot(head.position(), Entries.pack(state)), List.of()), space, 0);
+    }
+
     private long add(String space, long after, byte[] data) {
         try {
             List<byte[]> messages = Entries.unpack(data);

@@ -23,6 +23,7 @@ import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.FencedException;
 import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.store.StoreException;
+import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
 
 /**
@@ -69,8 +70,13 @@ public final class RightsFetcher {
         this.diagnostics = diagnostics;
         loads = new Jobs(
                 readers,
-                space -> spaces.use(space, loaded -> loaded.replica().digest()), // answers open requests
+                this::answerRequests,
                 failure -> diagnostics.failed("a space cannot be loaded for a request of rights", failure));
+    }
+
+    /* The application may hold the lock of the space for any time. */
+    private void answerRequests(String space) {
+        byte[] unused = spaces.use(space, loaded -> ApplicationCode.call(loaded.replica()::digest));
     }
 
     public void signalled(String space, byte[] data) {

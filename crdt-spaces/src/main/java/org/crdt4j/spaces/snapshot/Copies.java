@@ -35,7 +35,7 @@ public final class Copies {
 
     /* The log is deleted afterwards, so the state is read back first. */
     List<byte[]> stateOf(String space, LogRead whole, Consumer<Replica> compaction) {
-        List<byte[]> state = new ArrayList<>();
+        List<byte[]> state;
         VersionVector version;
         /* The copy lives for a moment only, so it could never wait out a retention. A client has to tell its server of removals. */
         Duration retention = settings.isClient() ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
@@ -44,7 +44,7 @@ public final class Copies {
             compaction.accept(copy);
             byte[] unused = copy.digest(); // drops the empty objects
             version = copy.version();
-            copy.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
+            state = encode(copy);
         }
         try (Replica check = settings.replica(space).open()) {
             String problem = Replay.apply(check, state);
@@ -53,6 +53,13 @@ public final class Copies {
                         + (problem == null ? "" : ": " + problem));
             }
         }
+        return state;
+    }
+
+    /** Returns the whole state of a replica as messages. */
+    static List<byte[]> encode(Replica replica) {
+        List<byte[]> state = new ArrayList<>();
+        replica.messagesSince(VersionVector.empty()).forEachRemaining(state::add);
         return state;
     }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import org.crdt4j.replica.ReplicaLog;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.crdt4j.crdt.Stability;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Replay;
 import org.crdt4j.spaces.history.Archive;
 import org.crdt4j.spaces.lease.Takeovers;
@@ -21,12 +20,13 @@ import org.crdt4j.spaces.store.Store;
 import org.crdt4j.spaces.threads.Jobs;
 
 /**
- * Replaces long logs by snapshots. They are made from the store alone, so any process can make them, and they have exactly the changes up to
- * their position. Thread-safe.
+ * Replaces long logs by snapshots. They have exactly the changes up to their position: they are made from the store, or from a loaded
+ * space that has nothing but the entries of its head. Thread-safe.
  */
 public final class Snapshots {
 
-    private final Settings settings;
+    private static final long SMALL_HEAP_BYTES = 256 << 10;
+
     private final Store store;
     private final LoadedSpaces spaces;
     private final Copies copies;
@@ -42,7 +42,6 @@ public final class Snapshots {
             Archive archive,
             Executor executor,
             Diagnostics diagnostics) {
-        this.settings = settings;
         this.store = store;
         this.spaces = spaces;
         copies = new Copies(settings);
@@ -61,8 +60,9 @@ public final class Snapshots {
         LogRead whole = new LogRead(store, space, 0);
         long bytes = whole.snapshotBytes;
         if (LogTail.isWorthASnapshot(whole)) {
-            List<byte[]> state = copies.stateOf(space, whole, this::dropOldTraces);
-            if (archive.snapshot(store, space, whole.head, Entries.pack(state))) {
+            LogRead source = fromMemory(space, whole);
+            List<byte[]> state = copies.stateOf(space, source, this::dropOldTraces);
+            if (archive.snapshot(store, space, source.head, Entries.pack(state))) {
                 Takeovers.prune(store, space, whole.head.generation());
                 diagnostics.snapshots.increment();
             }
@@ -78,6 +78,28 @@ public final class Snapshots {
         log.forget(false);
         if (!hasWarnedOfTraces.get() && log.warnOfTraces()) {
             hasWarnedOfTraces.set(true);
+        }
+    }
+
+    /* Decoding a small state costs far less than replaying its log. Encoding a large one would hold up its writers. */
+    private LogRead fromMemory(String space, LogRead whole) {
+        LoadedSpace loaded = spaces.cache.acquireIfReady(space);
+        if (loaded == null) {
+            return whole;
+        }
+        try {
+            if (loaded.isUsedByOthers() || loaded.heapBytes() > SMALL_HEAP_BYTES) {
+                return whole;
+            }
+            LoadedSpace.AtHead<List<byte[]>> state = loaded.atHead(Copies::encode);
+            Store.Head head = state.head();
+            boolean isCurrent =
+                    head.generation() == whole.head.generation() && head.position() >= whole.head.position();
+            /* After a restore that is not noticed yet, a read may have skipped entries. A commit under the lease rules that out. */
+            boolean isSafe = state.isExact() && loaded.hasCommittedUpTo(head);
+            return isSafe && isCurrent ? LogRead.ofState(space, head, state.result()) : whole;
+        } finally {
+            spaces.cache.releaseUnused(loaded);
         }
     }
 

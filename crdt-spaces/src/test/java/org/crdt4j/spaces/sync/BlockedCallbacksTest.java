@@ -4,11 +4,14 @@ package org.crdt4j.spaces.sync;
 import static org.crdt4j.faults.Processes.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.crdt4j.faults.Cable;
@@ -123,6 +126,39 @@ final class BlockedCallbacksTest {
             ann.space(space).counter("n").increment();
         });
         assertOthersAreServed(MANY);
+    }
+
+    @Test
+    void listenersOfAnExpiry_andLongUpdates() {
+        AtomicLong now = new AtomicLong();
+        Processes.Running busy = processes.start(
+                builder -> builder.timeToLive("n", Duration.ofHours(1)).replicas(replica -> replica.ticker(now::get)));
+        int each = 8;
+        for (int index = 0; index < each; index++) {
+            Space expiring = busy.space("expiring/" + index);
+            expiring.counter("n").increment();
+            expiring.counter("n").onChange(change -> block());
+            Space locked = busy.space("locked/" + index);
+            new Thread(() -> locked.update(tx -> block())).start();
+        }
+        Line.until(() -> blocked.get() == each);
+        for (int index = 0; index < each; index++) {
+            Space locked = server.space("locked/" + index);
+            Processes.stored(locked, () -> locked.counter("other").increment()); // the busy process has to read it
+        }
+        passTimeUntil(now, () -> blocked.get() == 2 * each);
+
+        busy.space("free").counter("n").increment();
+        server.space("free").counter("other").increment();
+        Line.until(() -> busy.space("free").counter("other").value() == 1);
+        passTimeUntil(now, () -> busy.space("free").names("n", "", 1).isEmpty());
+    }
+
+    private static void passTimeUntil(AtomicLong now, BooleanSupplier condition) {
+        Line.until(() -> {
+            now.addAndGet(Duration.ofMinutes(1).toNanos());
+            return condition.getAsBoolean();
+        });
     }
 
     @Test
