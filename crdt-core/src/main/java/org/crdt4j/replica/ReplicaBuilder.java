@@ -238,7 +238,7 @@ public final class ReplicaBuilder {
      * agree, but removed data may return with it; {@link #onLateChange} tells you. The work is done by a node, or else by {@link Replica#digest},
      * {@link Replica#deltasSince} and {@link Replica#compact()}, which then may make events.
      *
-     * @param time longer than any replica stays offline, than the age of any backup that you may restore, and than the delay of any write with a
+     * @param time counts from a removal. It should be longer than two replicas stay offline one after the other, than the age of any backup that you may restore, and than the delay of any write with a
      *     time of its own. Use the same at all replicas: the shortest time wins. It is measured by their wall clocks
      * @throws IllegalArgumentException if it is less than a millisecond
      */
@@ -251,7 +251,7 @@ public final class ReplicaBuilder {
      * Adds a listener for the changes that arrive after the traces which they needed were {@linkplain #forgetAfter forgotten}. These are also
      * logged, and counted in {@link Compaction#lateChanges}.
      *
-     * @param listener called outside of any lock, at each replica that notices the change, possibly more than once for an object
+     * @param listener called like a push sink, see {@link ListenerCalls}: outside of any lock, at each replica that notices the change, possibly more than once for an object
      */
     public ReplicaBuilder onLateChange(Consumer<? super LateChange> listener) {
         lateChangeListeners.add(Objects.requireNonNull(listener, "listener"));

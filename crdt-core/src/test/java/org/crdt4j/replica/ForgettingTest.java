@@ -111,6 +111,21 @@ final class ForgettingTest {
     }
 
     @Test
+    void deletedObjects_areDropped_althoughTheReplicaNeverRunsForTheRetention() {
+        InMemoryStorage disk = new InMemoryStorage();
+        for (int day = 1; day <= 12; day++) {
+            try (Replica alone = open("alone", builder -> builder.storage(disk).forgetAfter(Duration.ofDays(2)))) {
+                alone.set("cart/" + day).add("tea");
+                alone.set("cart/" + day).delete();
+                alone.compact();
+                alone.checkpoint();
+                assertTrue(alone.stats().objects() <= 5, "day " + day + ": " + alone.stats());
+            }
+            cluster.advance(Duration.ofDays(1));
+        }
+    }
+
+    @Test
     void idleReplicas_stopMakingEvents() {
         churn(eu);
         cluster.days(40, eu, us);

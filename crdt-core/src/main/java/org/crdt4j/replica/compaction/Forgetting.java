@@ -117,7 +117,12 @@ timeline.takeOldTraces(), timeline.recordedTraces(),                setting.isBy
                 done,
                 entry -> watermarks.of(entry, stability),
                 entry -> new Sweep(Pass.PORTION, Set.of(), false, Sweep.Reserve.NONE),
-                (entry, sweep) -> remove(entry, traces.takeDiscarded(), horizon, events));
+                (entry, sweep) -> {
+                    remove(entry, traces.takeDiscarded(), horizon, events);
+                    if (horizon.seenByActive().covers(entry.clock().vector())) {
+                        state.objects().unchangedSince(entry, forgotten.time().millis());
+                    }
+                });
         running = new Running(pass, traces, horizon, events);
         hasLeftAny = false;
         return true;

@@ -31,6 +31,15 @@ final class EmptyObjects {
         }
     }
 
+    /** Records that an object, if it is empty, has been so since before the replica was opened. */
+    void unchangedSince(ObjectEntry<?, ?, ?> entry, long millis) {
+        Long start = since.get(entry);
+        if (start != null && start > millis) {
+            forget(entry);
+            put(entry, millis);
+        }
+    }
+
     private void put(ObjectEntry<?, ?, ?> entry, long start) {
         since = OnDemand.map(since);
         since.put(entry, start);

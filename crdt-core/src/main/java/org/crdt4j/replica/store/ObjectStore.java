@@ -460,6 +460,12 @@ public final class ObjectStore {
         noteMendingRequest(entry);
     }
 
+    /** Lets the retention of an empty object count from an earlier time. It would otherwise begin again at each start of the replica. */
+    public void unchangedSince(ObjectEntry<?, ?, ?> entry, long millis) {
+        fingerprints.recount();
+        empty.unchangedSince(entry, millis);
+    }
+
     /** Returns the objects that have been empty for this long. Visits only empty ones. */
     List<ObjectEntry<?, ?, ?>> emptyFor(long millis, long nowMillis) {
         fingerprints.recount();
