@@ -58,6 +58,19 @@ final class ReplicatedPresenceTest {
     }
 
     @Test
+    void visitsThatHaveEnded_leaveNoTrace() {
+        for (long client = 1; client <= 50; client++) {
+            Browser visitor = Browser.open(inDublin, PAGE, "ann");
+            visitor.say(client, 1, ANN);
+            pass(ReplicatedPresence.PAUSE.toNanos());
+            visitor.session().close();
+            pass(ReplicatedPresence.PAUSE.toNanos());
+        }
+        long bytes = madrid.explain("yjs-presence/" + PAGE).orElseThrow().bytes();
+        assertTrue(bytes < 10, bytes + " bytes");
+    }
+
+    @Test
     void usersAtTwoNodes_seeEachOtherUntilTheyLeave() {
         Browser ann = Browser.open(inDublin, PAGE, "ann");
         ann.say(7, 1, ANN);
