@@ -245,12 +245,24 @@ public final class LoadedSpace extends Cached {
         return isSucceeded && unconfirmed.isEmpty();
     }
 
-    /** Removes what has expired or is to be forgotten. It does nothing while changes may be missing, as on a client, since they may have renewed an object. */
+    /** Removes what has expired or is to be forgotten. */
     public void expire() {
-        if (!isBehind && !isStale() && !settings.isClient()) {
+        if (hasAllChanges()) {
             replica.expire();
+            forget();
+        }
+    }
+
+    /** Records the age of traces and removes the old ones, if the application has chosen to forget. */
+    public void forget() {
+        if (hasAllChanges()) {
             ReplicaLog.of(replica).forget(true);
         }
+    }
+
+    /* Missing changes, as on a client, may have renewed an object. */
+    private boolean hasAllChanges() {
+        return !isBehind && !isStale() && !settings.isClient();
     }
 
     /** Applies and stores changes of other replicas. What is refused now is in the log for the next load. */

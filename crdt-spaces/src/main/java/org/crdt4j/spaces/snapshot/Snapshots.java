@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
+import org.crdt4j.spaces.threads.ApplicationCode;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,6 +56,7 @@ public final class Snapshots {
     }
 
     private void make(String space) {
+        forget(space);
         LoadedSpace loaded = spaces.cache.peek(space);
         long tail = loaded == null ? 0 : loaded.tail();
         LogRead whole = new LogRead(store, space, 0);
@@ -70,6 +72,18 @@ public final class Snapshots {
         }
         if (loaded != null) {
             loaded.snapshotMade(tail, bytes);
+        }
+    }
+
+    /* The upkeep does this at intervals. A log that grows quickly should not wait for it. */
+    private void forget(String space) {
+        LoadedSpace loaded = spaces.cache.acquireIfReady(space);
+        if (loaded != null) {
+            try {
+                ApplicationCode.run(loaded::forget); // it waits for an update that is in progress
+            } finally {
+                spaces.cache.releaseUnused(loaded);
+            }
         }
     }
 
