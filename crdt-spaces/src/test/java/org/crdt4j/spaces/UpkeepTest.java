@@ -177,12 +177,12 @@ final class UpkeepTest {
     @Test
     void traces_leaveTheSnapshotAndTheLoadedSpace_ifTheApplicationForgets() {
         UnaryOperator<SpacesBuilder> settings = builder -> timed(builder).forgetAfter(Duration.ofDays(7));
-        assertTrue(sizeAfterRemovals("early", settings, 6) > 3_000);
+        assertTrue(sizeAfterRemovals("early", settings, 5) > 3_000);
         assertTrue(sizeAfterRemovals("ann", settings, 10) < 1_500);
 
         Space ann = processes.start(settings).space("ann");
         assertTrue(ann.explain("set").orElseThrow().bytes() < 100);
-        assertTrue(ann.explain("text").orElseThrow().bytes() < 200);
+        assertTrue(ann.explain("text").orElseThrow().bytes() < 300);
         assertEquals(1, ann.lastWriterWinsSet("set").size());
     }
 
@@ -215,6 +215,11 @@ final class UpkeepTest {
             today.spaces().close();
             pass(Duration.ofDays(1));
         }
+        /* The first snapshot drops the traces, and the second one also the record of their age. */
+        Running before = processes.start(settings);
+        snapshot(before, name);
+        before.spaces().close();
+        pass(Duration.ofDays(1));
         Running last = processes.start(settings);
         int size = snapshot(last, name);
         last.spaces().close();

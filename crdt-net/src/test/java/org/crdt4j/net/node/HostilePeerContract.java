@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How a live node handles faulty and malicious peers: it counts and disconnects them, and continues to serve honest peers. */
 abstract class HostilePeerContract extends LiveNodes {
     private static final NodeTimers LATE_AT_ONCE = PATIENT.withHandshake(Duration.ofMillis(400));
-    private static final UnaryOperator<NodeTimers> LATE = timers -> timers.withHandshake(SkippingClock.LIMIT);
     private static final NodeTimers STALLED_SOON = PATIENT.withWrite(Duration.ofSeconds(1));
     private static final NodeLimits TIGHT = NodeLimits.standard()
             .withConnections(5, 4)
@@ -133,7 +132,7 @@ abstract class HostilePeerContract extends LiveNodes {
     @Test
     void greetingThatNeverEnds_isDroppedInTime() throws Exception {
         byte[] hello = Frame.encode(new LinkMessage.Hello(1, STRANGER, 1));
-        GossipNode other = startSkipping(new FakeReplica(4), LATE, new Events());
+        GossipNode other = startSkipping(new FakeReplica(4), HostilePeerContract::late, new Events());
         try (RawPeer mute = RawPeer.dial(transport(), other.address());
                 RawPeer slow = RawPeer.dial(transport(), other.address())) {
             slow.send(Arrays.copyOf(hello, hello.length - 1));
@@ -152,7 +151,7 @@ abstract class HostilePeerContract extends LiveNodes {
                 .putInt(Frame.GREETING_LIMIT - Frame.HEADER)
                 .array();
         FakeReplica talking = new FakeReplica(4);
-        GossipNode other = startSkipping(talking, LATE, new Events());
+        GossipNode other = startSkipping(talking, HostilePeerContract::late, new Events());
         try (RawPeer slow = RawPeer.dial(transport(), other.address())) {
             int sent = 0;
             while (other.stats().rejects(RejectReason.LATE_HANDSHAKE) == 0) {
@@ -484,5 +483,9 @@ abstract class HostilePeerContract extends LiveNodes {
             assertTrue(victim.awaitWords("last"));
             assertTrue(node.stats().messagesIn() >= count);
         }
+    }
+
+    private static NodeTimers late(NodeTimers timers) {
+        return timers.withHandshake(SkippingClock.LIMIT);
     }
 }

@@ -114,7 +114,7 @@ final class WholeShardsTest {
             writeStatesAfterAMillisecond(a);
             writeStatesAfterAMillisecond(a);
             long before = size(a);
-            assertTrue(before > 300 * "key 1".length(), before + " bytes");
+            assertTrue(before > 300L * "key 1".length(), before + " bytes");
             try (KafkaObjects b = builder(name, "b", 1)
                     .forgetAfter(Duration.ofMillis(1))
                     .open()) {
