@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,8 @@ final class SpacesTest {
     }
 
     @BeforeAll
-    static void start() {
+    static void start() throws SQLException {
+        leaveRightsWithAnEarlierIdentity();
         application = Application.start(
                 Shop.class,
                 "file=shop.db",
@@ -92,7 +94,26 @@ final class SpacesTest {
                 "crdt4j.name=shop-1",
                 "crdt4j.spaces.keep-history=true",
                 "crdt4j.spaces.memory=8MB",
+                "crdt4j.spaces.reclaim-rights-after-restore=true",
                 "crdt4j.values.100=" + Order.class.getName());
+    }
+
+    private static void leaveRightsWithAnEarlierIdentity() throws SQLException {
+        JdbcStore.of(new Pool("shop.db")).createSchema().close();
+        try (Spaces earlier = reader()) {
+            earlier.space("concert").boundedCounter("seats").increment(100);
+        }
+        try (Connection connection = new Pool("shop.db").getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("delete from crdt_identity");
+        }
+    }
+
+    @Test
+    void rightsFromBeforeARestore_areTakenOver() {
+        Spaces spaces = application.getBean(Spaces.class);
+        assertEquals(
+                100, spaces.space("concert").boundedCounter("seats").ownRights().intValue());
     }
 
     @AfterAll
