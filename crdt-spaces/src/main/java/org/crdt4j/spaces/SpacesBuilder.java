@@ -176,7 +176,7 @@ public final class SpacesBuilder {
 
     /**
      * Lets sales go on after a failover, a restore or {@code pg_upgrade}. Processes then take new identities, and by default the rights of
-     * bounded counters stay with the old ones. With this setting, a process takes such rights over when it loads their space.
+     * bounded counters stay with the old ones. With this setting, the first process that loads their space takes such rights over.
      *
      * <p>If the database has lost commits, the rights that they had used are used again. The counter shows that as an {@linkplain
      * org.crdt4j.replica.ReplicatedBoundedCounter#overdrafts overdraft} once a process or a client has stored the lost changes again.

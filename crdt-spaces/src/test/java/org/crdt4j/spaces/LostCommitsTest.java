@@ -225,6 +225,22 @@ final class LostCommitsTest {
     }
 
     @Test
+    void withTheSetting_twoProcessesThatLoadAtOnce_doNotBothTakeTheRights() {
+        Space before = devices.server(database).space("concert");
+        stored(before, () -> before.boundedCounter("seats").increment(100));
+        Store standby = Devices.backup(database);
+        Server one = devices.server(standby, SpacesBuilder::reclaimRightsAfterRestore, limits -> limits);
+        Server other = devices.server(standby, SpacesBuilder::reclaimRightsAfterRestore, limits -> limits);
+
+        var commit = one.process().line().holdBefore("append");
+        int ofOne = one.space("concert").boundedCounter("seats").ownRights().intValue();
+        int ofOther = other.space("concert").boundedCounter("seats").ownRights().intValue();
+        commit.resume();
+
+        assertEquals(List.of(100, 0), List.of(ofOne, ofOther));
+    }
+
+    @Test
     void withTheSetting_aRunningProcessKeepsItsRights() {
         Space first = devices.server(database).space("concert");
         stored(first, () -> first.boundedCounter("seats").increment(100));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.rights;
 
+import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class StrandedRights {
 
     private static final String MARKS = "identity/";
+    private static final String HEIRS = "heir/";
     private static final int PAGE = 1_000;
     private static final String ADVICE =
             "identities from before a failover or restore of the database have rights of bounded counters."
@@ -63,10 +66,8 @@ public final class StrandedRights {
                     ? List.of()
                     : store.marks(Secrets.SPACE, MARKS, page.get(PAGE - 1).name(), PAGE);
         }
-        Set<Long> pool =
-                store.identities(); // after the marks, so that an identity that is added meanwhile is not taken for
-        // a former
-        // one
+        /* It is read after the marks, so that an identity that is added meanwhile is not taken for a former one. */
+        Set<Long> pool = store.identities();
         if (!pool.contains(lease.lease.identity())) {
             return Set.of(); // the lease is about to end, or the read has lagged
         }
@@ -100,13 +101,30 @@ public final class StrandedRights {
             List<ReplicaId> owners = strandedOwners(loaded, former);
             loaded.hasStrandedRights = !owners.isEmpty() && !settings.reclaimsRights();
             if (settings.reclaimsRights()) {
-                owners.forEach(loaded.replica()::reclaimRights);
+                owners.stream().filter(owner -> becomeHeir(loaded, owner, former)).forEach(loaded.replica()::reclaimRights);
             } else if (!owners.isEmpty() && Long.bitCount(warnings.incrementAndGet()) == 1) {
                 Diagnostics.LOGGER.log(Level.WARNING, "in space '" + loaded.name() + "', " + ADVICE);
             }
         } catch (StoreException unreachable) {
             diagnostics.failed("the identities cannot be read now", unreachable);
         }
+    }
+
+    /* Processes that reclaimed at the same time would each sell the same rights. So a mark names the one identity that may. */
+    private boolean becomeHeir(LoadedSpace loaded, ReplicaId owner, Set<Long> former) {
+        String name = HEIRS + HexFormat.of().toHexDigits(owner.id());
+        byte[] own = bytesOf(loaded.lease().lease.identity());
+        byte[] heir = store.mark(loaded.name(), name);
+        if (heir != null && former.stream().noneMatch(identity -> Arrays.equals(heir, bytesOf(identity)))) {
+            return Arrays.equals(heir, own);
+        }
+        Map<String, byte @Nullable []> mark = new HashMap<>();
+        mark.put(name, own);
+        return store.mark(loaded.name(), loaded.generation().number(), name, heir, mark);
+    }
+
+    private static byte[] bytesOf(long identity) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(identity).array();
     }
 
     private static List<ReplicaId> strandedOwners(LoadedSpace loaded, Set<Long> former) {
