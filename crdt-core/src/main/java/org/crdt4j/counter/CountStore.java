@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
-import org.crdt4j.causality.Dot;
-import org.crdt4j.causality.Forgotten;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +15,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;
@@ -403,7 +402,9 @@ public final class CountStore implements DotStore<CountStore> {
         if (their == null) {
             if (mine.isSeenBy(scope.theirs())) {
                 return null;
-            } else if (scope.hasForgotten() && mine.resetEvent > 0 && scope.theirs().covers(mine.origin, mine.birth)) {
+            } else if (scope.hasForgotten()
+                    && mine.resetEvent > 0
+                    && scope.theirs().covers(mine.origin, mine.birth)) {
                 scope.requestMending(); // the other side has forgotten the reset, and will count the whole total
             }
             return mine;
@@ -481,7 +482,8 @@ public final class CountStore implements DotStore<CountStore> {
     /** Returns the entries that have gone on after a reset, and whose latest event some test selects. */
     CountStore continuedAfterReset(Predicate<Dot> test) {
         return of(stream()
-                .filter(entry -> entry.resetEvent > 0 && !entry.isZero() && test.test(new Dot(entry.origin, entry.event)))
+                .filter(entry ->
+                        entry.resetEvent > 0 && !entry.isZero() && test.test(new Dot(entry.origin, entry.event)))
                 .toList());
     }
 

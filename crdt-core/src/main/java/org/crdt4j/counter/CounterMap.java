@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
-import java.util.LinkedHashMap;
-import org.crdt4j.causality.Dot;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore.Owner;
@@ -259,7 +259,8 @@ public final class CounterMap<K> extends CausalCrdt<DotMap<K, CountStore>, MapCh
     @InternalApi
     @Override
     public boolean needsMending() {
-        return replicaContext().hasForgotten() && !continuedAfterReset(any -> true).isEmpty();
+        return replicaContext().hasForgotten()
+                && !continuedAfterReset(any -> true).isEmpty();
     }
 
     /** Sends the resets again that other replicas have forgotten while this one went on counting. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.counter;
 
-import java.util.function.Predicate;
-import org.crdt4j.causality.Dot;
 import java.math.BigInteger;
+import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore.Owner;
@@ -159,7 +159,8 @@ public final class ResettableCounter extends CausalCrdt<CountStore, ValueChange<
     @InternalApi
     @Override
     public boolean needsMending() {
-        return replicaContext().hasForgotten() && !store().continuedAfterReset(any -> true).isEmpty();
+        return replicaContext().hasForgotten()
+                && !store().continuedAfterReset(any -> true).isEmpty();
     }
 
     /** Sends the resets again that other replicas have forgotten while this one went on counting. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import org.crdt4j.causality.Forgotten;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -13,6 +12,7 @@ import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.DotStore.Owner;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.Reissue;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.crdt;
 
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.causality.CausalContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -10,11 +8,13 @@ import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.crdt4j.annotation.InternalApi;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a replica allows an object to drop when it compacts it. There are three cases:
@@ -87,8 +87,8 @@ public final class Stability {
                 false,
                 Releases.UNKNOWN,
                 Sweep.whole(),
- false,
- null);
+                false,
+                null);
     }
 
     /**
@@ -97,7 +97,16 @@ public final class Stability {
      */
     public Stability keepingTraces(Predicate<ReplicaId> hasConfirmed) {
         return new Stability(
-                seenByAll, seenByActive, hasConfirmed.negate(), watermark, hasOwnTimes, isRenumbered, releases, sweep, true, null);
+                seenByAll,
+                seenByActive,
+                hasConfirmed.negate(),
+                watermark,
+                hasOwnTimes,
+                isRenumbered,
+                releases,
+                sweep,
+                true,
+                null);
     }
 
     /** Returns whether all traces stay that a change of any replica or file could need. */
@@ -156,7 +165,16 @@ public final class Stability {
     /** Returns the same for a cluster without replicas of 0.1.0 and 0.2.0. */
     public Stability ofCurrentReplicas() {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.CURRENT, sweep, keepsTraces, old);
+                seenByAll,
+                seenByActive,
+                leftOut,
+                watermark,
+                hasOwnTimes,
+                isRenumbered,
+                Releases.CURRENT,
+                sweep,
+                keepsTraces,
+                old);
     }
 
     /** Returns whether a replica of 0.1.0 or 0.2.0 is known to take part. */
@@ -167,13 +185,31 @@ public final class Stability {
     /** Returns the same for a cluster with such a replica. */
     public Stability withOlderReplicas() {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, Releases.MIXED, sweep, keepsTraces, old);
+                seenByAll,
+                seenByActive,
+                leftOut,
+                watermark,
+                hasOwnTimes,
+                isRenumbered,
+                Releases.MIXED,
+                sweep,
+                keepsTraces,
+                old);
     }
 
     /** Returns the same for an object that takes writes with times of their own, none of them before the watermark. */
     public Stability withWatermark(HybridTimestamp time) {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark.max(time), true, isRenumbered, releases, sweep, keepsTraces, old);
+                seenByAll,
+                seenByActive,
+                leftOut,
+                watermark.max(time),
+                true,
+                isRenumbered,
+                releases,
+                sweep,
+                keepsTraces,
+                old);
     }
 
     /** Returns the same for an object that numbers its events itself. Events of a log, with their own times, may reach it. */
@@ -189,7 +225,16 @@ public final class Stability {
     /** Returns the same for one object, which is compacted in portions. */
     public Stability in(Sweep progress) {
         return new Stability(
-                seenByAll, seenByActive, leftOut, watermark, hasOwnTimes, isRenumbered, releases, progress, keepsTraces, old);
+                seenByAll,
+                seenByActive,
+                leftOut,
+                watermark,
+                hasOwnTimes,
+                isRenumbered,
+                releases,
+                progress,
+                keepsTraces,
+                old);
     }
 
     /** Returns the time before which the application writes nothing any more. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.document;
 
-import org.crdt4j.causality.Forgotten;
 import java.util.Objects;
 import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;

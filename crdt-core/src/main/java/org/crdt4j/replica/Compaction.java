@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.crdt4j.replica.store.ReplicaCounters;
-import org.crdt4j.replica.store.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -14,6 +12,8 @@ import org.crdt4j.annotation.InternalApi;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.replica.compaction.Automation;
+import org.crdt4j.replica.store.Metric;
+import org.crdt4j.replica.store.ReplicaCounters;
 import org.crdt4j.replica.write.ReplicaLock;
 
 /**

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import java.util.Set;
-import org.crdt4j.replica.compaction.ForgetAfter;
-import java.util.function.Consumer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -11,9 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -24,6 +23,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.CrdtType;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.error.CrdtException;
+import org.crdt4j.replica.compaction.ForgetAfter;
 import org.crdt4j.replica.listen.Callbacks;
 import org.crdt4j.replica.message.BatchLimits;
 import org.crdt4j.replica.store.ReplicaSettings;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import org.crdt4j.causality.Forgotten;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +18,7 @@ import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotFun;
 import org.crdt4j.causality.DotMap;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.MutableCausalContext;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.sequence;
 
-import org.crdt4j.causality.Forgotten;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.JoinScope;
 import org.crdt4j.causality.Reissue;

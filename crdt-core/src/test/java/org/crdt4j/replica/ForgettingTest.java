@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica;
 
-import org.junit.jupiter.api.Tag;
-import java.util.Iterator;
 import static org.crdt4j.replica.CompactingCluster.bytes;
 import static org.crdt4j.replica.CompactingCluster.dots;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import java.util.logging.Logger;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.counter.ResettableCounter;
 import org.crdt4j.replica.message.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -359,7 +359,9 @@ final class ForgettingTest {
 
     @Test
     void manyNotesOnExpiredObjects_areLoggedToo() {
-        Replica plain = cluster.builder("plain").timeToLive("visit/", Duration.ofMinutes(1)).open();
+        Replica plain = cluster.builder("plain")
+                .timeToLive("visit/", Duration.ofMinutes(1))
+                .open();
         for (int visit = 0; visit < 6_000; visit++) {
             plain.set("visit/" + visit).add("page");
         }

@@ -173,8 +173,10 @@ final class TwinWorkloads {
             case 1 -> objects.register("register").delete();
             case 2 -> objects.multiValueRegister("values").assign(value);
             case 3 -> objects.multiValueRegister("values").delete();
-            case 4 -> List.of(objects.flag("on"), objects.disableWinsFlag("off")).forEach(flag -> flag.enable());
-            case 5 -> List.of(objects.flag("on"), objects.disableWinsFlag("off")).forEach(flag -> flag.disable());
+            case 4 ->
+                List.of(objects.flag("on"), objects.disableWinsFlag("off")).forEach(flag -> flag.enable());
+            case 5 ->
+                List.of(objects.flag("on"), objects.disableWinsFlag("off")).forEach(flag -> flag.disable());
             case 6 -> objects.<Integer>maxRegister("max").assign(value);
             case 7 -> objects.boundedCounter("bounded").increment(1 + value);
             case 8 -> objects.growOnlySet("grows").add(value);
@@ -299,24 +301,30 @@ final class TwinWorkloads {
         int key = random.nextInt(KEYS);
         boolean adds = random.nextBoolean();
         switch (random.nextInt(5)) {
-            case 0 -> objects.operations("set", OpAddWinsSet.<Integer>type()).update(set -> adds ? set.add(key) : set.remove(key));
+            case 0 ->
+                objects.operations("set", OpAddWinsSet.<Integer>type())
+                        .update(set -> adds ? set.add(key) : set.remove(key));
             case 1 ->
                 objects.operations("map", OpLastWriterWinsMap.<Integer, Integer>type())
                         .update(map -> adds ? map.put(key, random.nextInt()) : map.remove(key));
-            case 2 -> objects.operations("counts", OpCounterMap.<Integer>type()).update(counts -> counts.increment(key % 4, key));
+            case 2 ->
+                objects.operations("counts", OpCounterMap.<Integer>type())
+                        .update(counts -> counts.increment(key % 4, key));
             case 3 ->
                 objects.operations("text", OpText.type())
                         .update(text -> adds || text.length() < 10
                                 ? text.insert(random.nextInt(text.length() + 1), word(random))
                                 : text.delete(key % 7, key % 7 + 3));
-            default -> objects.operations("tree", MovableTree.<Integer, Integer>type()).update(tree -> {
-                int parent = random.nextInt(KEYS);
-                if (!tree.contains(key)) {
-                    return tree.isRemoved(key) ? tree.moveToTop(key) : tree.addTop(key, key);
-                }
-                boolean mayMove = tree.contains(parent) && !tree.path(parent).contains(key);
-                return mayMove ? tree.move(key, parent) : adds ? tree.rename(key, parent) : tree.remove(key);
-            });
+            default ->
+                objects.operations("tree", MovableTree.<Integer, Integer>type()).update(tree -> {
+                    int parent = random.nextInt(KEYS);
+                    if (!tree.contains(key)) {
+                        return tree.isRemoved(key) ? tree.moveToTop(key) : tree.addTop(key, key);
+                    }
+                    boolean mayMove =
+                            tree.contains(parent) && !tree.path(parent).contains(key);
+                    return mayMove ? tree.move(key, parent) : adds ? tree.rename(key, parent) : tree.remove(key);
+                });
         }
     }
 
@@ -337,7 +345,9 @@ final class TwinWorkloads {
 
         @Override
         public List<Integer> value() {
-            return replica.<Integer>movableList("board").snapshot().stream().sorted().toList();
+            return replica.<Integer>movableList("board").snapshot().stream()
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -382,7 +392,8 @@ final class TwinWorkloads {
             } else if (bookmarks.containsKey(key)) {
                 text.insert(text.indexOf(Cursor.parse(bookmarks.get(key).orElseThrow())), "<" + key + ">");
             } else {
-                bookmarks.put(key, text.cursor(random.nextInt(text.length() + 1)).toString());
+                bookmarks.put(
+                        key, text.cursor(random.nextInt(text.length() + 1)).toString());
             }
         }
 

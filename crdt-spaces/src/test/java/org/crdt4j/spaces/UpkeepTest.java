@@ -191,7 +191,9 @@ final class UpkeepTest {
         assertTrue(sizeAfterRemovals("ann", this::timed, 30) > 3_000);
         assertTrue(sizeAfterRemovals(
                         "bob",
-                        builder -> timed(builder).forgetAfter(Duration.ofDays(7)).replicas(replica -> replica.autoCompaction(false)),
+                        builder -> timed(builder)
+                                .forgetAfter(Duration.ofDays(7))
+                                .replicas(replica -> replica.autoCompaction(false)),
                         30)
                 > 3_000);
     }

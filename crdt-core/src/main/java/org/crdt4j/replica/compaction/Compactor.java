@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import org.crdt4j.replica.compaction.Forgetting.Events;
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -13,12 +11,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.error.LimitExceededException;
 import org.crdt4j.replica.Reaction;
+import org.crdt4j.replica.compaction.Forgetting.Events;
 import org.crdt4j.replica.message.AtomicEvents;
 import org.crdt4j.replica.message.Capability;
 import org.crdt4j.replica.message.Member;
@@ -229,7 +229,9 @@ public final class Compactor {
     private void beginToForget() {
         if (forgetting != null && !census.hasOlder()) {
             boolean writes = forgetting.isTurnToWrite(
-                    now(), () -> hasWritten.getAsBoolean() || (census.isAlone() && state.identity().lastEvent() > 0));
+                    now(),
+                    () -> hasWritten.getAsBoolean()
+                            || (census.isAlone() && state.identity().lastEvent() > 0));
             forgetting.start(census.horizon(), writes ? Events.REMOVALS_AND_MILESTONE : Events.NONE);
         }
     }

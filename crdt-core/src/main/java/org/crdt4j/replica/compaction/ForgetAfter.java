@@ -2,6 +2,7 @@
 package org.crdt4j.replica.compaction;
 
 import java.util.Set;
+
 /**
  * The application's choice to forget the traces of removed data.
  *

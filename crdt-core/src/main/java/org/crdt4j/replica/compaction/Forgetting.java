@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import org.crdt4j.replica.store.ObjectEntry;
-import org.crdt4j.replica.store.DottedEntry;
-import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.crdt.Causal;
-import org.crdt4j.causality.DotStore;
-import org.crdt4j.causality.CausalContext;
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.OldTraces;
 import org.crdt4j.crdt.Stability;
 import org.crdt4j.crdt.Sweep;
 import org.crdt4j.internal.SplitMix;
+import org.crdt4j.replica.store.DottedEntry;
+import org.crdt4j.replica.store.ObjectEntry;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.write.Updates;
 import org.jspecify.annotations.Nullable;
@@ -109,8 +109,7 @@ final class Forgetting {
         if (passed != null && !passed.areAllCurrent() && horizon.areAllCurrent()) {
             done = VersionVector.empty();
         }
-        OldTraces traces = new OldTraces(
-timeline.takeOldTraces(), timeline.recordedTraces(),                setting.isByAgeAlone());
+        OldTraces traces = new OldTraces(timeline.takeOldTraces(), timeline.recordedTraces(), setting.isByAgeAlone());
         Stability stability = horizon.stability().byAge(traces);
         Pass pass = new Pass(
                 state,
@@ -143,7 +142,8 @@ timeline.takeOldTraces(), timeline.recordedTraces(),                setting.isBy
         }
     }
 
-    private <T extends CausalCrdt<S, C>, S extends DotStore<S>, C> void remove(DottedEntry<T, S, C> entry, CausalContext dots) {
+    private <T extends CausalCrdt<S, C>, S extends DotStore<S>, C> void remove(
+            DottedEntry<T, S, C> entry, CausalContext dots) {
         Causal<S> removal = new Causal<>(entry.causalType().bottomStore(), dots);
         updates.updateBy(entry, live -> {
             live.join(removal);

@@ -23,7 +23,8 @@ public final class LateChanges implements Upkeep {
     private final ReplicaState state;
     private final @Nullable Sinks<LateChange> sinks;
 
-    public LateChanges(String replica, ReplicaState state, Callbacks calls, List<Consumer<? super LateChange>> listeners) {
+    public LateChanges(
+            String replica, ReplicaState state, Callbacks calls, List<Consumer<? super LateChange>> listeners) {
         this.replica = replica;
         this.state = state;
         Sinks<LateChange> all = listeners.isEmpty() ? null : new Sinks<>(calls);

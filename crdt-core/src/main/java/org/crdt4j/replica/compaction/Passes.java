@@ -65,7 +65,9 @@ final class Passes {
             horizon = null;
         }
         Horizon before = horizon;
-        if (before != null && next.reporting().stream().anyMatch(id -> done.get(id) > 0 && !before.reporting().contains(id))) {
+        if (before != null
+                && next.reporting().stream()
+                        .anyMatch(id -> done.get(id) > 0 && !before.reporting().contains(id))) {
             done = VersionVector.empty(); // a replica is back, and can confirm the resets of its counts
             doneOnce = VersionVector.empty();
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import org.crdt4j.crdt.OldTraces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -10,6 +9,7 @@ import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.OldTraces;
 import org.crdt4j.replica.store.InternalSet;
 import org.crdt4j.replica.store.Milestone;
 import org.crdt4j.replica.store.Milestone.Kind;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.compaction;
 
-import org.crdt4j.replica.store.ObjectNames;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.replica.store.ObjectEntry;
+import org.crdt4j.replica.store.ObjectNames;
 import org.crdt4j.replica.store.ReplicaState;
 import org.crdt4j.replica.upkeep.Upkeep;
 import org.crdt4j.set.RemoveWinsSet;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.causality.MutableCausalContext;
-import org.crdt4j.causality.CausalContext;
-import org.crdt4j.causality.HybridClock;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.Forgotten;
+import org.crdt4j.causality.HybridClock;
 import org.crdt4j.causality.HybridTimestamp;
+import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.VersionVector;
 
 /**

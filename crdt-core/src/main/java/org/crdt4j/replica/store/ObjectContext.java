@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.crdt.Causal;
+import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Forgotten;
-import org.crdt4j.causality.DotCover;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.ReplicaContext;
 import org.crdt4j.internal.Tentative;
 import org.crdt4j.replica.message.BatchLimits;

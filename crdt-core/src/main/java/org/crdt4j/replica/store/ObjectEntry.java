@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.crdt4j.crdt.CausalCrdt;
-import org.crdt4j.crdt.Causal;
-import org.crdt4j.causality.DotStore;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.crdt4j.causality.CausalContext;
 import org.crdt4j.causality.DotConsumer;
 import org.crdt4j.causality.DotCover;
+import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.HybridTimestamp;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
@@ -19,6 +17,8 @@ import org.crdt4j.codec.Decoded;
 import org.crdt4j.counter.BoundedCounter;
 import org.crdt4j.counter.GrowOnlyCounter;
 import org.crdt4j.counter.PnCounter;
+import org.crdt4j.crdt.Causal;
+import org.crdt4j.crdt.CausalCrdt;
 import org.crdt4j.crdt.CausalType;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.CrdtType;

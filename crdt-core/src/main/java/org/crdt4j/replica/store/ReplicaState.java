@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.store;
 
-import org.jspecify.annotations.Nullable;
-import org.crdt4j.causality.Forgotten;
 import java.util.List;
 import org.crdt4j.causality.CausalContext;
+import org.crdt4j.causality.Forgotten;
 import org.crdt4j.causality.MutableCausalContext;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.causality.VersionVector;
@@ -12,6 +11,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.Crdt;
 import org.crdt4j.crdt.Delta;
 import org.crdt4j.replica.message.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a replica's state, and the changes that must keep them consistent with each other: a local event, a received one, a dropped

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.net.node;
 
-import org.crdt4j.replica.ReplicaBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.replica.Explanation;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,9 +40,7 @@ final class NodeCompactionTest {
     }
 
     private GossipNode start(ReplicaBuilder builder) throws InterruptedException {
-        Replica replica = builder
-                .time(() -> Instant.ofEpochMilli(millis.get()))
-                .open();
+        Replica replica = builder.time(() -> Instant.ofEpochMilli(millis.get())).open();
         GossipNode node = GossipNode.builder(replica)
                 .cluster("compaction")
                 .interval(Duration.ofMillis(10))
@@ -106,7 +104,12 @@ final class NodeCompactionTest {
 
         eu.replica().map("map").put(7, "late", begin);
 
-        await(Duration.ZERO, () -> registry.get("crdt4j.replica.compaction.late").functionCounter().count() == 1);
+        await(
+                Duration.ZERO,
+                () -> registry.get("crdt4j.replica.compaction.late")
+                                .functionCounter()
+                                .count()
+                        == 1);
     }
 
     @Test

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.rights;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -101,7 +101,9 @@ public final class StrandedRights {
             List<ReplicaId> owners = strandedOwners(loaded, former);
             loaded.hasStrandedRights = !owners.isEmpty() && !settings.reclaimsRights();
             if (settings.reclaimsRights()) {
-                owners.stream().filter(owner -> becomeHeir(loaded, owner, former)).forEach(loaded.replica()::reclaimRights);
+                owners.stream()
+                        .filter(owner -> becomeHeir(loaded, owner, former))
+                        .forEach(loaded.replica()::reclaimRights);
             } else if (!owners.isEmpty() && Long.bitCount(warnings.incrementAndGet()) == 1) {
                 Diagnostics.LOGGER.log(Level.WARNING, "in space '" + loaded.name() + "', " + ADVICE);
             }

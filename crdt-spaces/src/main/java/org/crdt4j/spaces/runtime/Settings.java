@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.runtime;
 
-import org.crdt4j.replica.ReplicaLog;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.crdt4j.codec.Codec;
 import org.crdt4j.crdt.PrintableText;
 import org.crdt4j.replica.Replica;
 import org.crdt4j.replica.ReplicaBuilder;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.replica.Storage;
 import org.crdt4j.spaces.LostChangesException;
 import org.jspecify.annotations.Nullable;

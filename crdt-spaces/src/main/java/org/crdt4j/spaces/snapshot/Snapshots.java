@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces.snapshot;
 
-import org.crdt4j.spaces.threads.ApplicationCode;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +17,7 @@ import org.crdt4j.spaces.log.LogTail;
 import org.crdt4j.spaces.runtime.Diagnostics;
 import org.crdt4j.spaces.runtime.Settings;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.Jobs;
 
 /**

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import org.crdt4j.replica.ReplicaLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.crdt4j.causality.VersionVector;
-import org.crdt4j.crdt.Stability;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 import org.crdt4j.spaces.cache.Cache;
 import org.crdt4j.spaces.cache.Cached;
 import org.jspecify.annotations.Nullable;

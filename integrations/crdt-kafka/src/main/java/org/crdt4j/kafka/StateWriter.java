@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.kafka;
 
-import org.crdt4j.replica.ReplicaLog;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -21,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.kafka.KafkaObjectsException.Reason;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.replica.ReplicaLog;
 
 /**
  * Writes the states of a shard and then a marker: an increment since the last marker, or a full state once the increments have

@@ -115,9 +115,8 @@ final class WholeShardsTest {
             writeStatesAfterAMillisecond(a);
             long before = size(a);
             assertTrue(before > 300L * "key 1".length(), before + " bytes");
-            try (KafkaObjects b = builder(name, "b", 1)
-                    .forgetAfter(Duration.ofMillis(1))
-                    .open()) {
+            try (KafkaObjects b =
+                    builder(name, "b", 1).forgetAfter(Duration.ofMillis(1)).open()) {
                 writeStatesAfterAMillisecond(b); // records the age of the traces
                 writeStatesAfterAMillisecond(b);
                 assertTrue(size(b) < before / 5, size(b) + " of " + before);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
-import org.springframework.beans.factory.ObjectProvider;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.crdt4j.net.metrics.MicrometerMetrics;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.spaces.Spaces;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

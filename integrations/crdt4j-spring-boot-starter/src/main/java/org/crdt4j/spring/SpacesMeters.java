@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spring;
 
-import org.jspecify.annotations.Nullable;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,6 +8,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToLongFunction;
 import org.crdt4j.spaces.Spaces;
 import org.crdt4j.spaces.SpacesStats;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of {@link SpacesStats} as meters {@code crdt4j.spaces.*}. */
 record SpacesMeters(Spaces spaces, @Nullable LateChangeEvents lateChanges) implements MeterBinder {

@@ -35,7 +35,10 @@ final class TwinCluster implements AutoCloseable {
     private long millis;
 
     TwinCluster(
-            long seed, Function<Replica, ? extends TwinLaws.User> users, Consumer<ReplicaBuilder> settings, boolean hasUpkeep) {
+            long seed,
+            Function<Replica, ? extends TwinLaws.User> users,
+            Consumer<ReplicaBuilder> settings,
+            boolean hasUpkeep) {
         this.identities = new SplittableRandom(seed);
         this.users = users;
         this.settings = settings;
@@ -110,7 +113,9 @@ final class TwinCluster implements AutoCloseable {
             }
             reaction.replies().forEachRemaining(replies::add);
         } catch (StaleReplicaException retired) {
-            return List.of(); // the sender takes a new identity with the next answer; any other cause keeps the versions different
+            return List
+                    .of(); // the sender takes a new identity with the next answer; any other cause keeps the versions
+            // different
         }
         return replies;
     }

@@ -176,7 +176,8 @@ final class TwinHistory {
         for (Node node : present) {
             Object other = node.user().value();
             if (!other.equals(value)) {
-                throw new LawViolation("TwinLaws", "replicas converge, seed " + seed + ", after " + episode, value, other);
+                throw new LawViolation(
+                        "TwinLaws", "replicas converge, seed " + seed + ", after " + episode, value, other);
             }
         }
         return value;

@@ -52,7 +52,8 @@ public final class TwinLaws {
     private final Consumer<ReplicaBuilder> configuration;
     private final Duration absence;
 
-    private TwinLaws(Function<Replica, ? extends User> users, Consumer<ReplicaBuilder> configuration, Duration absence) {
+    private TwinLaws(
+            Function<Replica, ? extends User> users, Consumer<ReplicaBuilder> configuration, Duration absence) {
         this.users = users;
         this.configuration = configuration;
         this.absence = absence;
@@ -126,7 +127,8 @@ public final class TwinLaws {
     List<TwinHistory.Outcome> play(long seed, boolean hasUpkeep) {
         Consumer<ReplicaBuilder> settings = hasUpkeep
                 ? configuration
-                : configuration.andThen(builder -> builder.autoCompaction(false).retention(ChronoUnit.FOREVER.getDuration()));
+                : configuration.andThen(
+                        builder -> builder.autoCompaction(false).retention(ChronoUnit.FOREVER.getDuration()));
         try (TwinCluster cluster = new TwinCluster(seed, users, settings, hasUpkeep)) {
             return new TwinHistory(seed, cluster, absence).play();
         }
