@@ -114,7 +114,7 @@ final class DocumentsInSpacesTest {
         }
 
         assertTrue(
-                small.spaces().stats().memory() < 4 * budget,
+                small.spaces().stats().memory() < 4L * budget,
                 small.spaces().stats().toString());
         int length =
                 editors.document("one").read(document -> document.text("notes").length());
