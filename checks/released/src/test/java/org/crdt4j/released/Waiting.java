@@ -20,7 +20,7 @@ final class Waiting {
 
     static void until(String what, BooleanSupplier condition) {
         if (!becomesTrue(condition)) {
-            throw new AssertionError("waited in vain for " + what);
+            throw new AssertionError("gave up waiting for " + what);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One message of a WebSocket between a client and a server. */
-@SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
 public sealed interface Frame {
 
     /** The version of the protocol. */

@@ -11,7 +11,7 @@ import org.crdt4j.causality.VersionVector;
  * @param version all that servers have reported to the client
  * @param signature only servers can make or check it
  */
-@SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
 public record SignedVersion(int generation, VersionVector version, byte[] signature) {
 
     /** The size of a signature. */

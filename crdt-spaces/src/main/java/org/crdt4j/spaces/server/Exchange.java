@@ -46,7 +46,7 @@ final class Exchange {
      *
      * @param stored nothing may be sent before it completes
      */
-    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     record Reply(Frame.State state, byte[] changes, CompletableFuture<Void> stored) {}
 
     private final Hub hub;

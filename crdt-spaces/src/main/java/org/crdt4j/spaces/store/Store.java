@@ -201,7 +201,7 @@ public interface Store extends AutoCloseable {
      *
      * @param author a name, or empty
      */
-    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     record Change(String author, byte[] data) {
         /** Checks the author. */
         public Change {
@@ -217,11 +217,11 @@ public interface Store extends AutoCloseable {
      * @param position 1 for the first change of a generation, and so on without gaps
      * @param time of the commit, in milliseconds by the clock of the store; it never decreases within a log
      */
-    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     record Entry(long position, Instant time, String author, byte[] data) {}
 
     /** The state of a space with exactly the changes up to a position. */
-    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     record Snapshot(long position, byte[] data) {}
 
     /**
@@ -253,7 +253,7 @@ public interface Store extends AutoCloseable {
     }
 
     /** Named data beside a space. */
-    @SuppressWarnings("ArrayRecordComponent") // not copied, and compared by nobody
+    @SuppressWarnings("ArrayRecordComponent") // the array is neither copied nor compared
     record Mark(String space, String name, byte[] value) {}
 
     /**
