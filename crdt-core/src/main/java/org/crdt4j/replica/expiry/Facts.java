@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,7 +60,7 @@ final class Facts {
         for (Fate fate : Fate.values()) {
             lineage.dots(fate)
                     .forEachInterval((origin, low, high) ->
-                            facts.add(join(LETTERS.get(fate), text(new Dot(origin, low)), high - low + 1)));
+                            facts.add(join(Objects.requireNonNull(LETTERS.get(fate)), text(new Dot(origin, low)), high - low + 1)));
         }
         writeCopies(List.copyOf(lineage.sources().entrySet()), facts);
         lineage.tallies().forEach(tally -> facts.add(join("T", text(tally))));
