@@ -224,7 +224,7 @@ final class Engine {
             }
         } finally {
             try {
-                stop(isSettled);
+                stop(isSettled && !spaces.isStoreStalled());
             } finally {
                 spaces.awaitReports();
                 if (wasInterrupted) {

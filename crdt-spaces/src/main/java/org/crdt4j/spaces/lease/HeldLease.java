@@ -26,6 +26,7 @@ public final class HeldLease {
     private final Duration duration;
     private volatile boolean isOver;
     private volatile boolean wasNeverShared;
+    private volatile boolean mayHaveLostCommits;
     private volatile Moment renewed;
 
     /** A time by two clocks, because {@code nanoTime} stops while the machine sleeps and the wall clock can be set back. */
@@ -95,7 +96,17 @@ public final class HeldLease {
      */
     public void endByRestore() {
         wasNeverShared = isUnexpired();
+        endByLostCommits();
+    }
+
+    /** Ends it because the store may lack commits that it had confirmed. */
+    public void endByLostCommits() {
+        mayHaveLostCommits = true;
         isOver = true;
+    }
+
+    public boolean mayHaveLostCommits() {
+        return mayHaveLostCommits;
     }
 
     /** Whether it has ended, and no other process has had the identity since it began. */

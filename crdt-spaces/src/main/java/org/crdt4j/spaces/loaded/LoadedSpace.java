@@ -240,6 +240,18 @@ public final class LoadedSpace extends Cached {
         return lost == null && !isSucceeded && lease().wasNeverShared() && lease().wasRenewedSince(readAt);
     }
 
+    /** Whether the store may have lost confirmed changes of it, and no successor has checked that yet. */
+    boolean needsRecovery() {
+        return lease().mayHaveLostCommits() && !isSucceeded && !isDeleted();
+    }
+
+    /** Makes its report of a loss include the confirmed changes, if no successor has stored them again. */
+    void giveUpRecovery() {
+        if (needsRecovery()) {
+            hasLostConfirmedChanges = true;
+        }
+    }
+
     /** Whether it has been replaced and has no change left. Its futures then wait for the commit of its successor. */
     boolean isHandedOver() {
         return isSucceeded && unconfirmed.isEmpty();

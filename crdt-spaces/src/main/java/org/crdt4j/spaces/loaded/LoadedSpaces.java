@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.crdt4j.replica.ReadToken;
@@ -35,6 +36,11 @@ public final class LoadedSpaces {
     /* A pool may have connections to a standby and to the primary, so another read may be current. */
     private static final int READ_ATTEMPTS = 5;
 
+    /* Closing must not wait long for a store that has confirmed everything and does not answer now. */
+    private static final long LAST_RENEWAL_SECONDS = 5;
+
+    private static final long RECOVERY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
     public final Reader reader;
@@ -48,6 +54,7 @@ public final class LoadedSpaces {
     private final Wiring wiring;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile CompletableFuture<Void> lastRenewal = CompletableFuture.completedFuture(null);
 
     public LoadedSpaces(
             Settings settings, Store store, Leases leases, Threads threads, Diagnostics diagnostics, Wiring wiring) {
@@ -150,12 +157,52 @@ public final class LoadedSpaces {
      * @return the first loss, or null
      */
     public @Nullable LostChangesException storeAll() {
-        LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
-        diagnostics.ignoreFailures(); // background work is refused from now on
-        cache.refuseUses();
-        cache.values().forEach(LoadedSpaces::expireLast);
-        LostChangesException second = awaitAll();
-        return first == null ? second : first;
+        try {
+            if (!settings.isClient() && !cache.values().isEmpty()) {
+                lastRenewal = writer.renewLast();
+            }
+            LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
+            awaitLastRenewal();
+            awaitRecovery();
+            diagnostics.ignoreFailures(); // background work is refused from now on
+            cache.refuseUses();
+            cache.values().forEach(LoadedSpaces::expireLast);
+            LostChangesException second = awaitAll();
+            return first == null ? second : first;
+        } finally {
+            cache.values().forEach(LoadedSpace::giveUpRecovery);
+        }
+    }
+
+    /** Whether the store has left the renewal in {@link #storeAll} unanswered, so that another call would wait too. */
+    public boolean isStoreStalled() {
+        return !lastRenewal.isDone();
+    }
+
+    private void awaitLastRenewal() {
+        try {
+            lastRenewal.get(LAST_RENEWAL_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException unanswered) {
+            Diagnostics.LOGGER.log(Level.DEBUG, "the store has not answered the last renewal", unanswered);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /* After a restore, each space has to be replaced. Its successor has what the store lacks as unconfirmed changes. */
+    private void awaitRecovery() {
+        long start = System.nanoTime();
+        while (cache.values().stream().anyMatch(LoadedSpace::needsRecovery)) {
+            if (System.nanoTime() - start > settings.patience().toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                throw new StoreException(
+                        "the store was restored, and the loaded spaces were not stored again within "
+                                + settings.patience(),
+                        diagnostics.writeFailure());
+            }
+            cache.values().stream().filter(LoadedSpace::needsRecovery).forEach(each -> reader.request(each.name()));
+            LockSupport.parkNanos(RECOVERY_PAUSE_NANOS);
+        }
     }
 
     private @Nullable LostChangesException awaitAll() {

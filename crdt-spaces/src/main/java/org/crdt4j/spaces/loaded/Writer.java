@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.crdt4j.replica.ReplicaLog;
@@ -38,6 +39,9 @@ public final class Writer implements Runnable {
     private static final int MAX_BYTES = 8 << 20;
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /* After a failover, the first attempts may get connections to the former primary. */
+    private static final int LAST_RENEWAL_ATTEMPTS = 3;
 
     private record Packed(LoadedSpace loaded, Unconfirmed.Batch batch, long bytes) {}
 
@@ -70,6 +74,11 @@ public final class Writer implements Runnable {
 
     @GuardedBy("this")
     private boolean isClosed;
+
+    @GuardedBy("this")
+    private int lastRenewalAttemptsLeft;
+
+    private final CompletableFuture<Void> lastRenewal = new CompletableFuture<>();
 
     /* After a failure, commits begin with one space again, so that one which the store refuses does not hold up the others. */
     private int spacesAtOnce = MAX_SPACES;
@@ -107,6 +116,24 @@ public final class Writer implements Runnable {
         notifyAll();
     }
 
+    /** Renews the lease before closing, which shows whether the store was restored. The future completes also if the attempts have failed. */
+    synchronized CompletableFuture<Void> renewLast() {
+        lastRenewalAttemptsLeft = LAST_RENEWAL_ATTEMPTS;
+        notifyAll();
+        return lastRenewal;
+    }
+
+    private synchronized boolean isLastRenewalDue() {
+        return lastRenewalAttemptsLeft > 0;
+    }
+
+    private synchronized void lastRenewalTried(boolean isAnswered) {
+        lastRenewalAttemptsLeft = isAnswered ? 0 : lastRenewalAttemptsLeft - 1;
+        if (lastRenewalAttemptsLeft == 0) {
+            lastRenewal.complete(null);
+        }
+    }
+
     synchronized void close() {
         isClosed = true;
         notifyAll();
@@ -115,7 +142,15 @@ public final class Writer implements Runnable {
     @Override
     public void run() {
         while (awaitWork()) {
-            if (!commit()) {
+            boolean isLastRenewal = isLastRenewalDue();
+            if (isLastRenewal) {
+                renewAt = System.nanoTime();
+            }
+            boolean isAnswered = commit();
+            if (isLastRenewal) {
+                lastRenewalTried(isAnswered);
+            }
+            if (!isAnswered) {
                 pause();
             }
         }
@@ -146,7 +181,7 @@ public final class Writer implements Runnable {
     }
 
     private synchronized boolean awaitWork() {
-        while (!isClosed && !hasWork() && renewAt - System.nanoTime() > 0) {
+        while (!isClosed && !hasWork() && !isLastRenewalDue() && renewAt - System.nanoTime() > 0) {
             waitUntil(renewAt);
         }
         return !isClosed;
@@ -155,7 +190,7 @@ public final class Writer implements Runnable {
     private synchronized void pause() {
         long end = System.nanoTime() + Math.min(pauseNanos, renewalNanos);
         pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
-        while (!isClosed && end - System.nanoTime() > 0) {
+        while (!isClosed && !isLastRenewalDue() && end - System.nanoTime() > 0) {
             waitUntil(end);
         }
     }
@@ -197,6 +232,7 @@ public final class Writer implements Runnable {
             held.renewed(begun);
             renewAt = begun.nanos() + renewalNanos;
             if (open.stream().anyMatch(doubt -> hasGoneBack(doubt.known, heads.get(doubt.space)))) {
+                held.endByLostCommits();
                 fence(held, "the log of a space has gone back");
                 held.lease.release();
             }
