@@ -69,6 +69,9 @@ final class Engine {
     private final Map<String, List<Space>> listening = new ConcurrentHashMap<>();
     private volatile Store.Subscription hints = () -> {};
 
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile @Nullable Thread closing;
+
     Engine(Settings settings, Store store, @Nullable Server server, Threads threads) {
         this.settings = settings;
         this.store = store;
@@ -207,9 +210,19 @@ final class Engine {
     /** Waits until all changes are stored, and gives the identity back. */
     void close() {
         Caller.checkOutside("closing");
-        if (!spaces.beginClosing()) {
-            return;
+        if (spaces.beginClosing()) {
+            closing = Thread.currentThread();
+            try {
+                storeAndStop();
+            } finally {
+                closed.complete(null);
+            }
+        } else if (closing != Thread.currentThread() && !spaces.isInCallback()) {
+            closed.join(); // each wait of the first call has a limit
         }
+    }
+
+    private void storeAndStop() {
         CompletableFuture<Void> disconnected = disconnect();
         boolean wasInterrupted =
                 Thread.interrupted(); // as at the end of many services; the changes are stored all the same
@@ -241,6 +254,7 @@ final class Engine {
     /** Stops at once, and leaves the lease to expire. */
     void abandon() {
         if (spaces.beginClosing()) {
+            closed.complete(null);
             var unused = disconnect();
             stop(false);
         }

@@ -99,7 +99,8 @@ public final class Spaces implements AutoCloseable {
 
     /**
      * Waits until all changes are stored, gives the identity back and closes the store. It also waits for the calls of {@link
-     * SpacesBuilder#onLost}. Handles throw from then on. Further calls do nothing.
+     * SpacesBuilder#onLost}. Handles throw from then on. A further call only waits for the first one, unless it comes from a
+     * listener or from {@code onLost}.
      *
      * @throws org.crdt4j.spaces.store.StoreException if the store does not confirm the changes within the {@linkplain SpacesBuilder#patience
      *     patience}; {@link SpacesBuilder#onLost} has then got them

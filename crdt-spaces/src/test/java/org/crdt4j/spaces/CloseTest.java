@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.spaces;
 
+import static org.crdt4j.faults.Line.until;
+import static org.crdt4j.faults.Processes.done;
 import static org.crdt4j.faults.Processes.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
@@ -76,5 +80,44 @@ final class CloseTest {
         one.spaces().close();
 
         assertEquals(List.of(), one.losses());
+    }
+
+    /* Returns when a thread that closes the spaces is waiting or has ended. The future says whether another was done at its end. */
+    private static CompletableFuture<Boolean> closeInAThread(Running process, CompletableFuture<?> other) {
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        Thread thread = new Thread(() -> {
+            process.spaces().close();
+            closed.complete(other.isDone());
+        });
+        thread.start();
+        Set<Thread.State> states = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
+        until(() -> states.contains(thread.getState()));
+        return closed;
+    }
+
+    @Test
+    void secondCall_waitsForOnLost_unlessItComesFromThere() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Spaces> mayClose = new CompletableFuture<>();
+        CompletableFuture<Void> rescued = new CompletableFuture<>();
+        Running one = processes.start(
+                new Line(database).deaf(),
+                builder -> builder.onLost(loss -> {
+                    begun.complete(null);
+                    done(mayClose).close();
+                    rescued.complete(null);
+                }));
+        add(one.space("ann"), "milk");
+        processes.start().space("ann").delete();
+        one.space("ann").set("items").add("tea");
+        done(begun);
+        CompletableFuture<Boolean> first = closeInAThread(one, rescued);
+        until(one.line()::isClosed);
+
+        CompletableFuture<Boolean> second = closeInAThread(one, rescued);
+        mayClose.complete(one.spaces());
+
+        assertTrue(done(first));
+        assertTrue(done(second));
     }
 }

@@ -52,6 +52,12 @@ public final class Caller {
         return outer != null && outer.isLockedHere();
     }
 
+    /** Whether the calling thread is using a space of a cache, as it is while it calls the listeners of its own change. */
+    static boolean isUsing(Cache<String, LoadedSpace> cache) {
+        LoadedSpace outer = INNERMOST.get();
+        return outer != null && outer.is(cache, outer.name());
+    }
+
     /** Refuses what could wait for another thread, if this one holds the lock of a space. */
     public static void checkOutside(String action) {
         LoadedSpace outer = INNERMOST.get();

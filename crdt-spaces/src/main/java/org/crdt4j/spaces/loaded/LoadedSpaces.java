@@ -226,6 +226,11 @@ public final class LoadedSpaces {
         losses.reportAll();
     }
 
+    /** Whether the current thread is in a callback for which closing waits. */
+    public boolean isInCallback() {
+        return losses.isReportingHere() || Caller.isUsing(cache);
+    }
+
     /** Waits until the application has handled the losses that were reported. */
     public void awaitReports() {
         losses.await(settings.patience());

@@ -54,6 +54,11 @@ final class Losses {
         ended.forEach(LoadedSpace::reportLoss);
     }
 
+    /** Whether the current thread is in a call of the application. */
+    boolean isReportingHere() {
+        return pending.stream().anyMatch(report -> report.thread == Thread.currentThread());
+    }
+
     /** Waits until the calls of the application have returned, except for the one that the current thread may be in. */
     void await(Duration patience) {
         long end = System.nanoTime() + Math.max(patience.toNanos(), LEAST_WAIT.toNanos());
