@@ -120,4 +120,35 @@ final class CloseTest {
         assertTrue(done(first));
         assertTrue(done(second));
     }
+
+    @Test
+    void waitsUntilListenersHaveHeardADeletion_whileAnotherListenerIsBusy() {
+        Running one = processes.start(new Line(database).deaf(), builder -> builder);
+        Space ann = one.space("ann");
+        Space elsewhere = processes.start().space("ann");
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+        CompletableFuture<Void> heardDeletion = new CompletableFuture<>();
+        ann.set("items").onChange(change -> {
+            busy.complete(null);
+            done(mayReturn);
+        });
+        ann.set("items").onChange(change -> {
+            if (change.change().removed().contains("milk")) {
+                heardDeletion.complete(null);
+            }
+        });
+        add(elsewhere, "milk");
+        ann.refresh();
+        done(busy);
+        elsewhere.delete();
+        ann.refresh();
+        int renewals = one.line().calls("append");
+
+        CompletableFuture<Boolean> closed = closeInAThread(one, heardDeletion);
+        until(() -> one.line().calls("append") > renewals);
+        mayReturn.complete(null);
+
+        assertTrue(done(closed));
+    }
 }

@@ -127,6 +127,7 @@ public final class LoadedSpace extends Cached {
             Settings settings,
             Cache<String, LoadedSpace> cache,
             Executor callbacks,
+            PendingCalls calls,
             Diagnostics diagnostics,
             Losses losses,
             Wiring wiring,
@@ -140,7 +141,7 @@ public final class LoadedSpace extends Cached {
         this.wiring = wiring;
         this.changed = changed;
         replica = wiring.replica(name).open();
-        replica.listenerCalls().forPeersBy(callbacks);
+        replica.listenerCalls().forPeersBy(calls);
         unconfirmed = new Unconfirmed(replica, () -> changed.accept(this), this::edited, callbacks);
     }
 

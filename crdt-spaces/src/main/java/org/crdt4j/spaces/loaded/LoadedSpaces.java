@@ -40,6 +40,7 @@ public final class LoadedSpaces {
     private static final long LAST_RENEWAL_SECONDS = 5;
 
     private static final long RECOVERY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long LISTENERS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     public final Cache<String, LoadedSpace> cache;
     public final Writer writer;
@@ -51,6 +52,7 @@ public final class LoadedSpaces {
     private final Threads threads;
     private final Diagnostics diagnostics;
     private final Losses losses;
+    private final PendingCalls calls;
     private final Wiring wiring;
     private final List<Consumer<String>> replacementListeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -65,6 +67,7 @@ public final class LoadedSpaces {
         this.diagnostics = diagnostics;
         this.wiring = wiring;
         losses = new Losses(settings.onLost(), threads.callbacks, diagnostics);
+        calls = new PendingCalls(threads.callbacks);
         cache = new Cache<>(
                 new Cache.Limits(settings.idle(), Integer.MAX_VALUE, settings.memory(), settings.patience()),
                 new Loader());
@@ -164,10 +167,12 @@ public final class LoadedSpaces {
             LostChangesException first = awaitAll(); // while spaces can still be replaced, as after a failover
             awaitLastRenewal();
             awaitRecovery();
+            long nanosLeft = awaitListeners(LISTENERS_NANOS); // while they can still use the spaces
             diagnostics.ignoreFailures(); // background work is refused from now on
             cache.refuseUses();
             cache.values().forEach(LoadedSpaces::expireLast);
             LostChangesException second = awaitAll();
+            long unused = awaitListeners(nanosLeft);
             return first == null ? second : first;
         } finally {
             cache.values().forEach(LoadedSpace::giveUpRecovery);
@@ -177,6 +182,15 @@ public final class LoadedSpaces {
     /** Whether the store has left the renewal in {@link #storeAll} unanswered, so that another call would wait too. */
     public boolean isStoreStalled() {
         return !lastRenewal.isDone();
+    }
+
+    /* Returns the time that is left. A listener that closes the spaces would wait for itself. */
+    private long awaitListeners(long nanos) {
+        return isInListener() ? nanos : calls.await(cache.values(), nanos);
+    }
+
+    private boolean isInListener() {
+        return calls.isCallingHere() || Caller.isUsing(cache);
     }
 
     private void awaitLastRenewal() {
@@ -228,7 +242,7 @@ public final class LoadedSpaces {
 
     /** Whether the current thread is in a callback for which closing waits. */
     public boolean isInCallback() {
-        return losses.isReportingHere() || Caller.isUsing(cache);
+        return losses.isReportingHere() || isInListener();
     }
 
     /** Waits until the application has handled the losses that were reported. */
@@ -280,7 +294,7 @@ public final class LoadedSpaces {
         @Override
         public LoadedSpace create(String space) {
             return new LoadedSpace(
-                    space, settings, cache, threads.callbacks, diagnostics, losses, wiring, writer::request);
+                    space, settings, cache, threads.callbacks, calls, diagnostics, losses, wiring, writer::request);
         }
 
         @Override
@@ -317,6 +331,7 @@ public final class LoadedSpaces {
         @Override
         public void replaced(LoadedSpace before, LoadedSpace after) {
             wiring.replaced(after.name(), before.replica(), after.replica());
+            calls.replaced(before.replica().listenerCalls());
             replacementListeners.forEach(listener -> listener.accept(after.name()));
         }
 
