@@ -242,6 +242,10 @@ final class LiveObjects implements ObjectAccess {
         return replicaLock.changing(() -> listeners.goOn(interest, known, listener), true);
     }
 
+    boolean isOpen() {
+        return replicaLock.isOpen();
+    }
+
     /** Closes a subscription on another thread, for a caller that must not wait for the lock of this replica. */
     void closeLater(Subscription subscription) {
         replicaLock.calls.runLater(subscription::close);

@@ -277,8 +277,8 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
             previous.objects.afterListeners(interest, known -> leave(previous, known));
         }
 
-        /* Runs in the queue of the previous replica's listeners, so never twice at once. If the latest replica is closed already, this fails
-         * and changes nothing; its own replacement then follows. */
+        /* Runs in the queue of the previous replica's listeners, so never twice at once. If the latest replica is closed already, this
+         * changes nothing: either its own replacement follows, or all objects were closed. */
         private void leave(Replica previous, List<ObjectImage<?, ?, ?>> known) {
             Replica next;
             synchronized (this) {
@@ -287,7 +287,15 @@ public abstract non-sealed class RoutedObjects implements ReplicaObjects {
                 }
                 next = latest;
             }
-            Subscription moved = of(next, interest.type()).takeOver(interest, known, listener);
+            Subscription moved;
+            try {
+                moved = of(next, interest.type()).takeOver(interest, known, listener);
+            } catch (IllegalStateException refusal) {
+                if (next.objects.isOpen()) {
+                    throw refusal;
+                }
+                return;
+            }
             Subscription earlier;
             synchronized (this) {
                 earlier = present;

@@ -12,6 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.crdt4j.faults.Devices;
 import org.crdt4j.faults.Line;
 import org.crdt4j.faults.Processes;
@@ -150,5 +153,42 @@ final class CloseTest {
         mayReturn.complete(null);
 
         assertTrue(done(closed));
+    }
+
+    @Test
+    void fromAListener_returns_andLogsNoErrorForTheCallsBehindIt() {
+        Running one = processes.start(new Line(database).deaf(), builder -> builder);
+        Space ann = one.space("ann");
+        Space elsewhere = processes.start().space("ann");
+        CompletableFuture<Thread> calling = new CompletableFuture<>();
+        CompletableFuture<Void> mayClose = new CompletableFuture<>();
+        ann.set("items").onChange(change -> {
+            calling.complete(Thread.currentThread());
+            done(mayClose);
+            one.spaces().close();
+        });
+        add(elsewhere, "milk");
+        ann.refresh();
+        Thread listener = done(calling);
+        elsewhere.delete();
+        ann.refresh();
+        List<String> errors = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("org.crdt4j.replica");
+        logger.setFilter(entry -> {
+            if (Thread.currentThread() == listener && entry.getLevel().equals(Level.SEVERE)) {
+                errors.add(entry.getMessage());
+            }
+            return true;
+        });
+
+        try {
+            mayClose.complete(null);
+            until(() -> !listener.isAlive());
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertTrue(one.line().isClosed());
+        assertEquals(List.of(), errors);
     }
 }
