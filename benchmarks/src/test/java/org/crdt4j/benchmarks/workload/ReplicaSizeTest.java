@@ -38,9 +38,11 @@ final class ReplicaSizeTest {
     private static void assertAtMost(long bytes, Supplier<Replica> replicas) {
         long copies = TOTAL_BYTES / bytes;
         Object[] all = Stream.generate(replicas).limit(copies + 1).toArray();
-        long each = (GraphLayout.parseInstance(all).totalSize()
-                        - GraphLayout.parseInstance(all[0]).totalSize())
-                / copies;
+        long sharedBefore = GraphLayout.parseInstance(all[0]).totalSize();
+        long total = GraphLayout.parseInstance(all).totalSize();
+        long sharedAfter = GraphLayout.parseInstance(all[0]).totalSize();
+        /* The collector may empty the shared caches meanwhile, and what it frees must not count as part of the copies. */
+        long each = (total - Math.max(sharedBefore, sharedAfter)) / copies;
         assertTrue(each <= bytes, each + " bytes instead of at most " + bytes);
     }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,7 @@ import org.crdt4j.causality.DotStore;
 import org.crdt4j.causality.Inventory;
 import org.crdt4j.causality.Lineage;
 import org.crdt4j.causality.VersionVector;
+import org.crdt4j.internal.OnDemand;
 import org.crdt4j.map.MultiMap;
 import org.crdt4j.replica.expiry.Note.Kind;
 import org.crdt4j.replica.store.LocalIdentity;
@@ -69,7 +70,7 @@ final class ExpiryLog {
     private final long keptMillis;
 
     /* the store of each page whose notes were reported */
-    private final Map<String, DotMap<Object, DotMap<Object, DotSet>>> reported = new HashMap<>();
+    private Map<String, DotMap<Object, DotMap<Object, DotSet>>> reported = Collections.emptyMap();
 
     ExpiryLog(ObjectStore objects, LocalIdentity identity, Updates updates, InstantSource time, long keptMillis) {
         this.objects = objects;
@@ -185,6 +186,7 @@ final class ExpiryLog {
     /** Passes on the notes of a page that were not passed on before, each with the name of its object. */
     void report(ObjectEntry<?, ?, ?> page, BiConsumer<String, Note> action) {
         DotMap<Object, DotMap<Object, DotSet>> store = storeOf(page);
+        reported = OnDemand.map(reported);
         var before = store.isEmpty() ? reported.remove(page.name()) : reported.put(page.name(), store);
         (before == null ? store.bottom() : before).forEachDifference(store, (name, was, is) -> {
             if (is != null) {

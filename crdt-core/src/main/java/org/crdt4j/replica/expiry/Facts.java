@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.crdt4j.replica.expiry;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.crdt4j.causality.Dot;
 import org.crdt4j.causality.Inventory.Tally;
@@ -59,8 +59,8 @@ final class Facts {
         List<String> facts = new ArrayList<>();
         for (Fate fate : Fate.values()) {
             lineage.dots(fate)
-                    .forEachInterval((origin, low, high) ->
-                            facts.add(join(Objects.requireNonNull(LETTERS.get(fate)), text(new Dot(origin, low)), high - low + 1)));
+                    .forEachInterval((origin, low, high) -> facts.add(join(
+                            Objects.requireNonNull(LETTERS.get(fate)), text(new Dot(origin, low)), high - low + 1)));
         }
         writeCopies(List.copyOf(lineage.sources().entrySet()), facts);
         lineage.tallies().forEach(tally -> facts.add(join("T", text(tally))));
