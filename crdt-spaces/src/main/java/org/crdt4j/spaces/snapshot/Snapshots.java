@@ -106,6 +106,7 @@ public final class Snapshots {
                 return whole;
             }
             LoadedSpace.AtHead<List<byte[]>> state = loaded.atHead(Copies::encode);
+            loaded.replica().trim(); // it would keep what it has sent, which its size does not include
             Store.Head head = state.head();
             boolean isCurrent =
                     head.generation() == whole.head.generation() && head.position() >= whole.head.position();
