@@ -15,7 +15,7 @@ public enum SpaceName {
     /** The access of each user changes. */
     GUARDED,
 
-    /** It is deleted now and then. */
+    /** The check deletes this space repeatedly. */
     DELETED,
 
     /** Clients may only read it. */
