@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import org.crdt4j.processes.messages.Command;
 import org.crdt4j.processes.messages.Waits;
 import org.crdt4j.processes.model.Content;
@@ -23,7 +24,9 @@ final class Commands {
     private final Writes writes;
     private final Listeners listeners;
     private final Traffic traffic;
-    private final ReentrantReadWriteLock open = new ReentrantReadWriteLock(true);
+
+    /* The lock must not be reentrant, because the pool uses the thread that has closed the spaces for later commands. */
+    private final ReadWriteLock open = new StampedLock().asReadWriteLock();
 
     Commands(Node node) {
         this.node = node;
