@@ -42,6 +42,9 @@ interface Dialect {
         return !hasTables(session);
     }
 
+    /** Marks the tables that {@link JdbcStore#createSchema} has just created. */
+    default void createdTables(Session session) throws SQLException {}
+
     /** Keeps others from creating the tables until the transaction ends. */
     void lockSchema(Session session) throws SQLException;
 

@@ -87,7 +87,8 @@ public final class JdbcStore implements Store {
 
     /**
      * Creates the tables in the current schema unless it has them, and returns this store. Any number of processes may do so at once. A user
-     * who may not create tables there uses those that the search path leads to.
+     * who may not create tables there uses those that the search path leads to. Tables that version 0.3.0 or a migration has created are
+     * used wherever they are in the search path.
      */
     public JdbcStore createSchema() {
         return createSchema("create the tables");

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Postgres implements Dialect {
     private static final String SERIALIZATION_FAILURE = "40001";
 
+    private static final String OWN_SCHEMA_COMMENT =
+            "crdt4j: the spaces of the applications whose current schema this is";
+
     static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
 
     /** A condition that is true on a primary. On a standby it fails as a write does, because a standby gives out no transaction ids. */
@@ -163,7 +166,10 @@ final class Postgres implements Dialect {
         return !session.query(sql, row -> true).isEmpty();
     }
 
-    /** Tables later in the search path may belong to another application, so they count only for a user who cannot create any. */
+    /**
+     * Tables later in the search path may belong to another application, so they count only for a user who cannot create any. That does not
+     * hold for tables without our comment: version 0.3.0 has found those through the search path, so they may hold this application's data.
+     */
     @Override
     public boolean needsTables(Session session) throws SQLException {
         if (!hasTables(session)) {
@@ -171,8 +177,13 @@ final class Postgres implements Dialect {
         }
         String sql = "select 1 from pg_class where oid = 'crdt_store'::regclass"
                 + " and relnamespace <> (select oid from pg_namespace where nspname = current_schema())"
-                + " and has_schema_privilege(current_schema(), 'create')";
-        return !session.query(sql, row -> true).isEmpty();
+                + " and has_schema_privilege(current_schema(), 'create') and obj_description(oid, 'pg_class') = ?";
+        return !session.query(sql, row -> true, OWN_SCHEMA_COMMENT).isEmpty();
+    }
+
+    @Override
+    public void createdTables(Session session) throws SQLException {
+        session.execute("comment on table crdt_store is '" + OWN_SCHEMA_COMMENT + "'");
     }
 
     @Override

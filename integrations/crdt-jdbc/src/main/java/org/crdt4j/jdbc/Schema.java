@@ -32,6 +32,7 @@ final class Schema {
             for (String statement : statements) {
                 session.execute(statement);
             }
+            dialect.createdTables(session);
             return true;
         });
     }

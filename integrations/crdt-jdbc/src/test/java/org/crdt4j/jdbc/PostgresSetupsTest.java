@@ -62,6 +62,15 @@ final class PostgresSetupsTest {
     }
 
     @Test
+    void tablesOfAnEarlierReleaseInALaterSchema_stayInUse() throws FencedException {
+        execute(url, Database.POSTGRESQL.schema());
+        String both = PostgresCluster.shared().newSchema() + "," + schema();
+        write(fixtures.closing(JdbcStore.of(source(both))).lease(LONG), "s", "stored before the upgrade");
+
+        assertEquals(List.of("stored before the upgrade"), changes(fixtures.direct(both), "s"));
+    }
+
+    @Test
     void userWhoMayNotCreateTables_findsThoseOfAMigrationInTheSearchPath() throws FencedException {
         write(fixtures.direct(url).lease(LONG), "s", "a");
         execute(
