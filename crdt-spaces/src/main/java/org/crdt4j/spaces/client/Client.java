@@ -13,13 +13,13 @@ import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.sync.SpaceSync;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncStatus;
 
 /** Synchronises the spaces that an application uses with a server. Thread-safe. */
 public final class Client {
 
     static final Logger LOGGER = System.getLogger("org.crdt4j.spaces");
-    private static final String CLOSED = "the spaces are closed";
 
     final SpaceHost spaces;
     final Device device;
@@ -61,9 +61,9 @@ public final class Client {
         reconnect();
     }
 
-    /** Connects now if the client is offline. */
+    /** Connects now if the client is offline, or if its connection turns out to be dead. */
     public void reconnect() {
-        post(connection::open);
+        post(connection::reconnect);
     }
 
     /** Synchronises a space from now on. */
@@ -83,9 +83,10 @@ public final class Client {
     }
 
     Track newTrack(String space) {
-        String offline = connection.offline();
+        SyncReason offline = connection.offline();
         SyncStatus.State state = offline == null ? SyncStatus.State.RECEIVING : SyncStatus.State.OFFLINE;
-        return new Track(space, callbacks, new SyncStatus(state, false, 0, 0, offline == null ? "" : offline));
+        return new Track(
+                space, callbacks, new SyncStatus(state, false, 0, 0, offline == null ? "" : offline.message()));
     }
 
     /** Takes the news that a space has a local change. */
@@ -135,7 +136,7 @@ public final class Client {
             rounds.proceed();
         } catch (RuntimeException | Error failure) {
             LOGGER.log(Level.WARNING, "the client connects again after a failure", failure);
-            connection.fail(failure.toString());
+            connection.fail(Reasons.ofDevice(failure, failure.toString()));
         }
     }
 
@@ -149,7 +150,8 @@ public final class Client {
         CompletableFuture<R> result = new CompletableFuture<>();
         post(
                 () -> result.completeAsync(step, Runnable::run),
-                () -> result.completeExceptionally(new IllegalStateException(CLOSED + ": open them again")));
+                () -> result.completeExceptionally(
+                        new IllegalStateException(Reasons.CLOSED.message() + ": open them again")));
         try {
             return result.join();
         } catch (CompletionException failure) {
@@ -171,7 +173,7 @@ public final class Client {
                     track.isOutdated = true;
                     rounds.consider(track);
                 },
-                () -> track.fail(future, CLOSED));
+                () -> track.fail(future, Reasons.CLOSED));
     }
 
     void connected() {
@@ -200,8 +202,8 @@ public final class Client {
                         return;
                     }
                     isClosed = true;
-                    tracks.byName.values().forEach(track -> track.fail(CLOSED));
-                    connection.close(CLOSED);
+                    tracks.byName.values().forEach(track -> track.fail(Reasons.CLOSED));
+                    connection.close(Reasons.CLOSED);
                     try {
                         tracks.save();
                     } catch (RuntimeException failure) { // the next start asks the server about more spaces

@@ -5,17 +5,19 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.crdt4j.crdt.PrintableText;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.protocol.Secrets;
 import org.crdt4j.spaces.socket.ClientNetwork;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.SocketSession;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +33,21 @@ final class Connection {
     private static final Duration BEAT = Duration.ofSeconds(15);
     private static final int SILENT_BEATS = 4;
 
+    /* How long a connection may stay silent after the application has doubted it. */
+    private static final Duration PROBE = Duration.ofSeconds(2);
+    private static final int MAX_PROBE_DOUBLINGS = 4;
+
     private final Client client;
     private final ClientNetwork network;
     private final Supplier<String> tokens;
     private @Nullable Attempt current;
     private int failures;
+    private int replacements;
     private int maxMessageBytes;
+    private Set<Capability> capabilities = Set.of();
 
     /** Why there is no connection; null if there is one. */
-    private volatile @Nullable String offline = "the client is connecting";
+    private volatile @Nullable SyncReason offline = Reasons.CONNECTING;
 
     Connection(Client client, ClientNetwork network, Supplier<String> tokens) {
         this.client = client;
@@ -48,12 +56,17 @@ final class Connection {
     }
 
     @Nullable
-    String offline() {
+    SyncReason offline() {
         return offline;
     }
 
     int maxMessageBytes() {
         return maxMessageBytes;
+    }
+
+    /** Whether the server of the present connection has announced a capability. That is known before {@link Client#connected}. */
+    boolean supports(Capability capability) {
+        return capabilities.contains(capability);
     }
 
     /** Returns a pause that doubles with each failure. It is spread, so that the clients of a server that restarts do not come at once. */
@@ -72,6 +85,15 @@ final class Connection {
         }
     }
 
+    /** Connects now if the client is offline. Otherwise it replaces the connection, unless that shows a sign of life soon. */
+    void reconnect() {
+        if (current == null) {
+            open();
+        } else {
+            current.probe();
+        }
+    }
+
     void send(Frame frame) {
         if (current != null && current.socket != null) {
             current.socket.send(Frames.encode(frame));
@@ -79,11 +101,11 @@ final class Connection {
     }
 
     /** Ends the connection or the attempt, and tries again after a pause. */
-    void fail(String reason) {
+    void fail(SyncReason reason) {
         if (current == null) {
             return;
         }
-        Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason);
+        Client.LOGGER.log(failures == 0 ? Level.INFO : Level.DEBUG, "the client is offline: {0}", reason.message());
         close(reason);
         int count = ++failures;
         client.after(pause(count - 1), () -> {
@@ -93,18 +115,13 @@ final class Connection {
         });
     }
 
-    void close(String reason) {
+    void close(SyncReason reason) {
         if (current != null && current.socket != null) {
             current.socket.close(NORMAL, "");
         }
         current = null;
         offline = reason;
         client.disconnected();
-    }
-
-    private static String describe(Throwable failure) {
-        return String.valueOf(
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
     }
 
     private final class Attempt implements SocketSession {
@@ -114,6 +131,10 @@ final class Connection {
 
         private int silentBeats;
         private long greetedAt;
+        private boolean hasToken;
+        private boolean isWelcome;
+        private boolean isProbing;
+        private long messages;
 
         /* Runs a step in the client's queue, unless this attempt is over by then. */
         private void post(Runnable step) {
@@ -128,9 +149,7 @@ final class Connection {
         void withToken(Consumer<String> step) {
             var unused = CompletableFuture.supplyAsync(this::token, client.callbacks)
                     .whenComplete((token, failure) -> post(
-                            failure == null
-                                    ? () -> step.accept(token)
-                                    : () -> fail("there is no token: " + describe(failure))));
+                            failure == null ? () -> step.accept(token) : () -> fail(Reasons.ofTokenSupplier(failure))));
         }
 
         private String token() {
@@ -142,9 +161,10 @@ final class Connection {
         }
 
         void dial(String token) {
+            hasToken = true;
             var unused = network.connect(token, this).whenComplete((opened, failure) -> {
                 if (failure != null) {
-                    post(() -> fail("the server cannot be reached: " + describe(failure)));
+                    post(() -> fail(Reasons.ofDialling(failure)));
                 } else {
                     client.post(() -> greet(opened, token), () -> opened.close(NORMAL, ""));
                 }
@@ -156,19 +176,41 @@ final class Connection {
                 socket = opened;
                 greetedAt = network.clock().millis();
                 send(new Frame.Hello(Frame.VERSION, client.device.key(), token));
+                send(Capability.announcement(Capability.all()));
             } else {
                 opened.close(NORMAL, "");
             }
+        }
+
+        /* The wait grows with each replacement, so that frequent calls cannot keep a slow network from getting anything done. */
+        void probe() {
+            if (isProbing || !hasToken) {
+                return;
+            }
+            isProbing = true;
+            long before = messages;
+            if (offline == null) {
+                client.rounds.ping();
+            }
+            client.after(PROBE.multipliedBy(1L << Math.min(replacements, MAX_PROBE_DOUBLINGS)), () -> {
+                isProbing = false;
+                if (current == this && messages == before) {
+                    replacements++;
+                    close(Reasons.NO_ANSWER);
+                    open();
+                }
+            });
         }
 
         void beat() {
             if (current != this) {
                 return;
             } else if (++silentBeats > SILENT_BEATS || client.rounds.isStuck()) {
-                fail("the server does not answer");
+                fail(Reasons.NO_ANSWER);
                 return;
             } else if (offline == null) {
                 failures = 0; // only now, so that the pauses grow if the server fails at each request
+                replacements = 0;
             }
             client.after(BEAT, this::beat);
         }
@@ -182,32 +224,45 @@ final class Connection {
         public void receive(byte[] message) {
             post(() -> {
                 silentBeats = 0;
+                messages++;
                 handle(Frames.decode(message));
             });
         }
 
         private void handle(Frame frame) {
             if (frame instanceof Frame.Bye bye) {
-                fail(PrintableText.escape(bye.reason()));
-            } else if (frame instanceof Frame.Welcome welcome && offline != null) {
+                fail(Reasons.ofServer(bye.reason()));
+            } else if (frame instanceof Frame.Welcome welcome && !isWelcome) {
                 client.device.setTime(welcome.millis(), network.clock().millis() - greetedAt);
                 maxMessageBytes = welcome.maxMessageBytes();
-                offline = null;
-                client.connected();
-            } else if (offline != null) {
-                fail("the server does not speak the protocol of spaces");
+                isWelcome = true;
+            } else if (!isWelcome) {
+                fail(new SyncReason(SyncReason.Kind.OTHER, "the server does not speak the protocol of spaces"));
             } else if (frame instanceof Frame.Time time) {
                 client.device.setTime(time.millis(), 0);
             } else if (frame instanceof Frame.Renew) {
                 withToken(token -> send(new Frame.Token(token)));
-            } else {
+            } else if (offline == null) {
                 client.handle(frame);
+            } else if (frame instanceof Frame.Offer offer) {
+                begin(offer.capabilities());
+            } else if (frame instanceof Frame.Tags) { // release 0.3.0 has taken the announcement for a watch
+                send(new Frame.Leave(Secrets.SPACE));
+                begin(Set.of());
+            } else {
+                throw Rounds.outOfPlace();
             }
+        }
+
+        private void begin(Set<Capability> offered) {
+            capabilities = offered;
+            offline = null;
+            client.connected();
         }
 
         @Override
         public void closed() {
-            post(() -> fail("the connection was closed"));
+            post(() -> fail(Reasons.DISCONNECTED));
         }
     }
 }

@@ -41,7 +41,7 @@ final class Handle implements SpaceSync {
                 client.await(track, drops, future);
             } else {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                track.fail(future, String.valueOf(cause.getMessage()));
+                track.fail(future, Reasons.ofDevice(cause, String.valueOf(cause.getMessage())));
             }
         });
         return future;

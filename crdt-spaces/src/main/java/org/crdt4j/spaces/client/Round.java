@@ -4,6 +4,7 @@ package org.crdt4j.spaces.client;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.crdt.PrintableText;
@@ -13,6 +14,7 @@ import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.protocol.SignedVersion;
 import org.crdt4j.spaces.protocol.VersionDiff;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** One request for a space, from making the upload to storing the answer. The client's queue owns it. */
@@ -24,8 +26,6 @@ final class Round {
     private static final int FRAME_BYTES = 1 << 10;
     private static final int FRAME_BYTES_OF_A_WRITER = 32;
 
-    private static final String READ_ONLY = "the user may only read the space";
-
     final Track track;
     private final Client client;
 
@@ -35,6 +35,7 @@ final class Round {
     private VersionVector lastEventsOfPart = VersionVector.empty();
     private boolean awaitsAnswer;
     private Frame.@Nullable State state;
+    private @Nullable SyncReason explanation;
     private final ByteArrayOutputStream changes = new ByteArrayOutputStream(0);
 
     Round(Client client, Track track) {
@@ -82,7 +83,7 @@ final class Round {
                                 wholeBytes,
                                 () -> client.spaces.storedMessages(track.space)));
             } else if (client.tracks.hasUnconfirmed(track, version)) {
-                track.refuse(READ_ONLY);
+                track.refuse(Reasons.READ_ONLY);
             } else if (!server.covers(version)) {
                 return true;
             }
@@ -93,7 +94,7 @@ final class Round {
             return false;
         });
         if (isAhead) { // a read-only client may not upload lost data, so it starts again
-            restart(SpaceHost.Cause.RESTORED, "the database of the server was restored");
+            restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
         }
         track.uploadFrom = server;
         track.uploadEdits = edits;
@@ -125,13 +126,40 @@ final class Round {
     private void send(Frame.Sync sync) {
         int most = client.connection.maxMessageBytes();
         if (part.length > most / 2 && Frames.encode(sync).length > most) {
-            track.refuse("a change of " + part.length + " bytes cannot be divided, and the server takes " + most);
+            track.refuse(new SyncReason(
+                    SyncReason.Kind.LIMIT,
+                    "a change of " + part.length + " bytes cannot be divided, and the server takes " + most));
             track.isOutdated = true;
             client.rounds.ended(this, true);
         } else {
             awaitsAnswer = true;
             client.connection.send(sync);
         }
+    }
+
+    /** Takes the reason for a delay, or for the answer that follows. */
+    void explained(SyncReason reason) {
+        explanation = new SyncReason(reason.kind(), PrintableText.escape(reason.message()));
+        client.rounds.publish(track);
+    }
+
+    /** Returns why the server has not answered yet, if it has said so. */
+    @Nullable
+    SyncReason delay() {
+        return awaitsAnswer && state == null && isDelay(explanation) ? explanation : null;
+    }
+
+    private static boolean isDelay(@Nullable SyncReason reason) {
+        return reason != null && reason.kind() == SyncReason.Kind.SERVER_CANNOT_STORE;
+    }
+
+    private SyncReason refusalIn(Frame.State answer) {
+        if (explanation != null && !isDelay(explanation)) {
+            return explanation;
+        }
+        return answer.verdict() == Frame.Verdict.TOO_EARLY
+                ? new SyncReason(SyncReason.Kind.CLOCK, PrintableText.escape(answer.reason()))
+                : Reasons.ofServer(answer.reason());
     }
 
     void take(Frame.State answer) {
@@ -188,10 +216,10 @@ final class Round {
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY && !track.wasTooEarly) {
             track.dropUpload(); // the next one has the server's time
         } else if (answer.verdict() == Frame.Verdict.TOO_EARLY || answer.verdict() == Frame.Verdict.REFUSED) {
-            track.refuse(PrintableText.escape(answer.reason()));
+            track.refuse(refusalIn(answer));
         } else if (!server.covers(lastEventsOfPart)) { // release 0.3.0 may answer so after a failover
             track.dropUpload();
-            pause("the server has not stored the changes");
+            pause(Reasons.NOT_STORED);
         } else if (part.length > 0) {
             partStored(server);
         }
@@ -202,7 +230,10 @@ final class Round {
         track.server = server;
         track.mayWrite = mayWrite;
         track.isDenied = false;
-        track.failures = track.pause == null ? 0 : track.failures;
+        if (track.pause == null
+                && (part.length > 0 || !track.hasUnsent())) { // an answer before the upload proves nothing
+            track.failures = 0;
+        }
         if (server.covers(track.cursor.signed().version())) { // or the next start would not bring back what was lost
             client.tracks.move(track, track.cursor.withTag(answer.tag()));
         }
@@ -212,7 +243,7 @@ final class Round {
     private void partStored(VersionVector server) {
         track.doneBytes += track.parts.remove().length;
         if (track.parts.isEmpty() && server.equals(track.uploadFrom)) {
-            track.refuse("the server has not taken the changes"); // the next upload would be the same
+            track.refuse(Reasons.NOT_TAKEN); // the next upload would be the same
         } else if (track.parts.isEmpty()) {
             track.sentEdits = track.uploadEdits;
             track.doneBytes = 0;
@@ -229,10 +260,10 @@ final class Round {
             track.startOver();
             switch (why) {
                 case NO_ACCESS -> deny();
-                case DELETED -> restart(SpaceHost.Cause.DELETED, "it was deleted");
-                case RESTORED -> restart(SpaceHost.Cause.RESTORED, "the database of the server was restored");
-                case TOO_MANY -> pause("the client has more spaces than the server allows: leave some");
-                case LATER -> pause("the server cannot serve the space now");
+                case DELETED -> restart(SpaceHost.Cause.DELETED, Reasons.DELETED);
+                case RESTORED -> restart(SpaceHost.Cause.RESTORED, Reasons.RESTORED);
+                case TOO_MANY -> pause(Objects.requireNonNullElse(explanation, Reasons.TOO_MANY_SPACES));
+                case LATER -> pause(Objects.requireNonNullElse(explanation, Reasons.LATER));
             }
             client.rounds.ended(this, true);
         });
@@ -241,15 +272,15 @@ final class Round {
     /* What has never been at the server is the user's own. It stays, and is sent if access is granted. */
     private void deny() {
         if (!track.cursor.signed().version().isEmpty()) {
-            client.tracks.drop(track, SpaceHost.Cause.REVOKED, Rounds.NO_ACCESS);
+            client.tracks.drop(track, SpaceHost.Cause.REVOKED, Reasons.NO_ACCESS);
         }
         track.isDenied = true;
         track.isOutdated = false;
-        track.fail(Rounds.NO_ACCESS);
+        track.fail(Reasons.NO_ACCESS);
     }
 
     /* Those who only wait for the server's state go on waiting, unless changes were lost. */
-    private void restart(SpaceHost.Cause cause, String reason) {
+    private void restart(SpaceHost.Cause cause, SyncReason reason) {
         boolean hasLoss = track.hasUnsent();
         client.tracks.drop(track, cause, reason);
         if (hasLoss) {
@@ -257,7 +288,7 @@ final class Round {
         }
     }
 
-    private void pause(String reason) {
+    private void pause(SyncReason reason) {
         track.pause = reason;
         track.isOutdated = true;
         client.after(Connection.pause(track.failures++), () -> {
@@ -290,7 +321,7 @@ final class Round {
             Level level = track.failures == 0 ? Level.WARNING : Level.DEBUG;
             Client.LOGGER.log(level, "space '" + track.space + "' cannot be synchronised now", failure);
             track.startOver();
-            pause(String.valueOf(failure.getMessage()));
+            pause(Reasons.ofDevice(failure, String.valueOf(failure.getMessage())));
             client.rounds.ended(this, false);
         }
     }

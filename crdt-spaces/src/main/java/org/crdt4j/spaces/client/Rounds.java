@@ -14,12 +14,11 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which spaces are asked about, and passes the server's frames to their rounds. The client's queue owns it. */
 final class Rounds {
-
-    static final String NO_ACCESS = "the user has no access to the space";
 
     /* No further upload begins while this much is on its way. */
     private static final int UPLOAD_BYTES = 1 << 20;
@@ -53,7 +52,8 @@ final class Rounds {
 
     void publish(Track track) {
         Round round = open.get(track.space);
-        track.publish(client.connection.offline(), round != null);
+        SyncReason offline = client.connection.offline();
+        track.publish(offline == null && round != null ? round.delay() : offline, round != null);
     }
 
     /** Begins as many rounds as the server allows. */
@@ -109,6 +109,14 @@ final class Rounds {
         }
     }
 
+    /** Makes the server send something, unless an answer is due anyway. */
+    void ping() {
+        if (open.isEmpty() && unchecked.isEmpty()) {
+            unchecked.add(List.of());
+            client.connection.send(new Frame.Watch(List.of(), List.of()));
+        }
+    }
+
     void disconnected() {
         open.clear();
         due.clear();
@@ -139,6 +147,11 @@ final class Rounds {
         beatsWithoutAnswer = 0;
         if (frame instanceof Frame.Tags tags && !unchecked.isEmpty()) {
             compare(unchecked.remove(), tags);
+        } else if (frame instanceof Frame.Reason explained) {
+            Round round = open.get(explained.space());
+            if (round != null) {
+                round.explained(explained.reason());
+            }
         } else if (frame instanceof Frame.State state) {
             roundOf(state.space()).take(state);
         } else if (frame instanceof Frame.More more) {
@@ -183,7 +196,7 @@ final class Rounds {
     }
 
     ReplicaObjects reset(Track track) {
-        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, "it was reset");
+        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.RESET);
         track.fail(track.dropReason);
         consider(track);
         return copy;
@@ -191,7 +204,7 @@ final class Rounds {
 
     ReplicaObjects leave(Track track) {
         track.isLeft = true; // first, so that a use in the meantime counts
-        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, "it was left");
+        ReplicaObjects copy = client.tracks.drop(track, SpaceHost.Cause.ASKED, Reasons.LEFT);
         track.fail(track.dropReason);
         if (track.isLeft && !open.containsKey(track.space) && client.connection.offline() == null) {
             client.connection.send(new Frame.Leave(track.space));

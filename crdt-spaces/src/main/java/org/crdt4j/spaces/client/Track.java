@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.crdt4j.causality.VersionVector;
 import org.crdt4j.spaces.sync.SyncException;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.sync.SyncStatus;
 import org.crdt4j.spaces.sync.SyncStatus.State;
 import org.crdt4j.spaces.threads.Rank;
@@ -34,7 +35,7 @@ final class Track {
     /** How often it was dropped from the device, and why the last time. */
     final AtomicInteger drops = new AtomicInteger();
 
-    String dropReason = "";
+    SyncReason dropReason = Reasons.RESET;
 
     /** Whether the application has left it, and not used it since. */
     volatile boolean isLeft;
@@ -64,10 +65,10 @@ final class Track {
 
     /** Why the changes are not sent, and why nothing is asked for a while; null if there is no such reason. */
     @Nullable
-    String refusal;
+    SyncReason refusal;
 
     @Nullable
-    String pause;
+    SyncReason pause;
 
     int failures;
     boolean wasTooEarly;
@@ -115,18 +116,20 @@ final class Track {
     /**
      * Tells the application how things stand.
      *
-     * @param offline why there is no connection; null if there is one
+     * @param offline why the server cannot be asked or cannot answer; null if it can
      */
-    void publish(@Nullable String offline, boolean isAsking) {
+    void publish(@Nullable SyncReason offline, boolean isAsking) {
         statusLock.lock();
         try {
             boolean isUnsent = hasUnsent() || !parts.isEmpty();
             if (isDenied) {
-                publish(State.DENIED, isUnsent, Rounds.NO_ACCESS);
-            } else if (offline != null || pause != null) {
-                publish(State.OFFLINE, isUnsent, offline != null ? offline : String.valueOf(pause));
+                publish(State.DENIED, isUnsent, Reasons.NO_ACCESS.message());
+            } else if (offline != null) {
+                publish(State.OFFLINE, isUnsent, offline.message());
+            } else if (pause != null) {
+                publish(State.OFFLINE, isUnsent, pause.message());
             } else if (refusal != null) {
-                publish(State.REFUSED, isUnsent, refusal);
+                publish(State.REFUSED, isUnsent, refusal.message());
             } else if (isUnsent) {
                 publish(State.SENDING, true, "");
             } else {
@@ -161,7 +164,7 @@ final class Track {
         wasTooEarly = false;
     }
 
-    void refuse(String reason) {
+    void refuse(SyncReason reason) {
         dropUpload();
         refusal = reason;
         fail(reason);
@@ -172,7 +175,7 @@ final class Track {
         covered.clear();
     }
 
-    void fail(String reason) {
+    void fail(SyncReason reason) {
         waiting.addAll(covered);
         covered.clear();
         waiting.forEach(future -> outcomes.add(() -> future.completeExceptionally(new SyncException(space, reason))));
@@ -180,7 +183,7 @@ final class Track {
     }
 
     /** Fails a future that it does not keep. Thread-safe. */
-    void fail(CompletableFuture<Void> future, String reason) {
+    void fail(CompletableFuture<Void> future, SyncReason reason) {
         callbacks.execute(() -> future.completeExceptionally(new SyncException(space, reason)));
     }
 }

@@ -13,6 +13,7 @@ import org.crdt4j.replica.ReplicaObjects;
 import org.crdt4j.spaces.host.SpaceHost;
 import org.crdt4j.spaces.protocol.Frames;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
 
 /** The spaces that a client synchronises, and their cursors in its store. The client's queue owns it, except for the map. */
 final class Tracks {
@@ -91,7 +92,7 @@ final class Tracks {
     }
 
     /** Deletes a space from the device, and returns what it was. */
-    ReplicaObjects drop(Track track, SpaceHost.Cause cause, String reason) {
+    ReplicaObjects drop(Track track, SpaceHost.Cause cause, SyncReason reason) {
         long edits = track.edits.get();
         int drops = track.drops.get();
         ReplicaObjects copy = client.spaces.drop(

@@ -3,6 +3,8 @@ package org.crdt4j.spaces.protocol;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** One message of a WebSocket between a client and a server. */
@@ -61,6 +63,16 @@ public sealed interface Frame {
 
     /** The answer to {@link Hello}. */
     record Welcome(int maxMessageBytes, long millis) implements Frame {}
+
+    /**
+     * The answer to the {@linkplain Capability#announcement announcement} of a client.
+     *
+     * @param user the name of the user whose token the client has sent
+     */
+    record Offer(Set<Capability> capabilities, String user) implements Frame {}
+
+    /** Why the open request for a space is delayed, or why the answer that follows refuses or declines it. */
+    record Reason(String space, SyncReason reason) implements Frame {}
 
     /** The time of the server, and a sign of life. */
     record Time(long millis) implements Frame {}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.crdt4j.spaces.sync.SyncReason;
 
 /** The bytes of frames: one for the kind, then the fields. */
 public final class Frames {
@@ -25,6 +26,8 @@ public final class Frames {
     private static final int MORE = 72;
     private static final int DECLINED = 73;
     private static final int PEER = 74;
+    private static final int OFFER = 75;
+    private static final int REASON = 76;
 
     private static final int FRESH = 1;
     private static final int WITH_SIGNED_VERSION = 2;
@@ -67,6 +70,11 @@ public final class Frames {
     private static void writeOfServer(Frame frame, Output out) {
         if (frame instanceof Frame.Welcome welcome) {
             out.count(WELCOME).count(welcome.maxMessageBytes()).number(welcome.millis());
+        } else if (frame instanceof Frame.Offer offer) {
+            out.count(OFFER).number(Capability.toBits(offer.capabilities())).text(offer.user());
+        } else if (frame instanceof Frame.Reason explained) {
+            SyncReason reason = explained.reason();
+            out.count(REASON).text(explained.space()).reason(new SyncReason(reason.kind(), cut(reason.message())));
         } else if (frame instanceof Frame.Time time) {
             out.count(TIME).number(time.millis());
         } else if (frame instanceof Frame.Renew) {
@@ -105,7 +113,7 @@ public final class Frames {
      */
     public static Frame decode(byte[] bytes) {
         Input in = new Input(bytes);
-        Frame frame = switch (in.count(PEER)) {
+        Frame frame = switch (in.count(Byte.MAX_VALUE)) {
             case HELLO -> readHello(in);
             case TOKEN -> new Frame.Token(in.text(Frame.MAX_TOKEN_BYTES));
             case WATCH -> readWatch(in);
@@ -113,6 +121,8 @@ public final class Frames {
             case LEAVE -> new Frame.Leave(in.name());
             case HERE -> new Frame.Here(in.name(), in.presence());
             case WELCOME -> new Frame.Welcome(in.count(Integer.MAX_VALUE), in.number());
+            case OFFER -> new Frame.Offer(Capability.fromBits(in.number()), in.name());
+            case REASON -> new Frame.Reason(in.name(), in.reason(MAX_REASON_BYTES));
             case TIME -> new Frame.Time(in.number());
             case RENEW -> new Frame.Renew();
             case BYE -> new Frame.Bye(in.text(MAX_REASON_BYTES));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.crdt4j.error.CorruptDataException;
 import org.crdt4j.spaces.store.Store;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link Output} writes. Every method throws a {@link CorruptDataException} for other bytes. Not thread-safe. */
@@ -70,7 +71,8 @@ public final class Input {
         return raw(bytes.remaining());
     }
 
-    String text(int mostBytes) {
+    /** Reads a text of at most some bytes. */
+    public String text(int mostBytes) {
         return new String(raw(count(mostBytes)), StandardCharsets.UTF_8);
     }
 
@@ -88,6 +90,16 @@ public final class Input {
 
     <T> T choice(T[] constants) {
         return constants[count(constants.length - 1)];
+    }
+
+    /** Reads a reason whose message has at most some bytes. A kind of a later release is read as {@code OTHER}. */
+    public SyncReason reason(int mostBytes) {
+        String name = text(MAX_NAME_BYTES);
+        SyncReason.Kind kind = Arrays.stream(SyncReason.Kind.values())
+                .filter(each -> each.name().equals(name))
+                .findAny()
+                .orElse(SyncReason.Kind.OTHER);
+        return new SyncReason(kind, text(mostBytes));
     }
 
     List<Long> numbers(int most) {

@@ -9,6 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of a frame or a mark. Not thread-safe. */
@@ -52,6 +53,11 @@ public final class Output {
     @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the protocol
     Output choice(Enum<?> constant) {
         return count(constant.ordinal());
+    }
+
+    /** Writes a reason: the name of its kind, and its message. */
+    public Output reason(SyncReason reason) {
+        return text(reason.kind().name()).text(reason.message());
     }
 
     Output numbers(List<Long> numbers) {

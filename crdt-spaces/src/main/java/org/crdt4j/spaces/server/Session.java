@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.crdt4j.error.CorruptDataException;
+import org.crdt4j.spaces.protocol.Capability;
 import org.crdt4j.spaces.protocol.DeviceKey;
 import org.crdt4j.spaces.protocol.Frame;
 import org.crdt4j.spaces.protocol.Frames;
@@ -17,6 +18,7 @@ import org.crdt4j.spaces.socket.Handshake;
 import org.crdt4j.spaces.socket.SocketConnection;
 import org.crdt4j.spaces.socket.link.QueuedSession;
 import org.crdt4j.spaces.sync.Access;
+import org.crdt4j.spaces.sync.SyncReason;
 import org.crdt4j.spaces.threads.ApplicationCode;
 import org.crdt4j.spaces.threads.SerialQueue;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,9 @@ final class Session implements QueuedSession {
 
     private Rules.@Nullable User user;
     private String token = "";
+
+    /* null until the client has announced them; a client of release 0.3.0 never does */
+    private @Nullable Set<Capability> capabilities;
     private long recheckAt;
     private long beatAt;
 
@@ -113,8 +118,12 @@ final class Session implements QueuedSession {
     }
 
     private void handle(Frame frame) {
+        Set<Capability> announced = capabilities == null ? Capability.announcedBy(frame) : null;
         if (key == null) {
             greet(frame);
+        } else if (announced != null) {
+            capabilities = announced;
+            send(new Frame.Offer(Capability.all(), user().name()));
         } else if (frame instanceof Frame.Token renewed && tokenDueAt != 0) {
             logIn(renewed.token());
         } else if (frame instanceof Frame.Sync sync) {
@@ -174,6 +183,18 @@ final class Session implements QueuedSession {
             tokenDueAt = hub.now() + TOKEN_TICKS;
             send(new Frame.Renew());
         });
+    }
+
+    /** Whether the client has announced a capability. It does so before its first request. */
+    boolean supports(Capability capability) {
+        return capabilities != null && capabilities.contains(capability);
+    }
+
+    /** Tells the client why its open request for a space is delayed, or will be refused or declined. Release 0.3.0 gets nothing. */
+    void explain(String space, SyncReason reason) {
+        if (supports(Capability.REASONS)) {
+            send(new Frame.Reason(space, reason));
+        }
     }
 
     /** Whether the token is valid, as far as the server knows. */

@@ -32,7 +32,7 @@ public interface ClientNetwork {
      *
      * @param token for an {@code Authorization} header; the client also sends it in its first message
      * @param session gets the messages of the server, and hears of the end
-     * @return a future that fails if the server cannot be reached
+     * @return a future that fails if the server cannot be reached, and with a {@link HandshakeRefusedException} if it answers with an HTTP error
      */
     CompletableFuture<SocketConnection> connect(String token, SocketSession session);
 

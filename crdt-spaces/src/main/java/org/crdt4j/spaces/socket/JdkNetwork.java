@@ -2,7 +2,6 @@
 package org.crdt4j.spaces.socket;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -52,10 +51,8 @@ final class JdkNetwork implements ClientNetwork {
             if (failure == null) {
                 return new Outgoing(socket, incoming);
             } else if (failure.getCause() instanceof WebSocketHandshakeException refused) {
-                throw new CompletionException(new IOException(
-                        "the server answers with HTTP status "
-                                + refused.getResponse().statusCode(),
-                        refused));
+                throw new CompletionException(
+                        new HandshakeRefusedException(refused.getResponse().statusCode(), refused));
             }
             throw failure instanceof CompletionException wrapped ? wrapped : new CompletionException(failure);
         });

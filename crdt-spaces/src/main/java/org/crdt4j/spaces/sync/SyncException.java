@@ -8,9 +8,24 @@ public final class SyncException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception for a space. */
+    /** Why the space is not synchronised. */
+    private final SyncReason reason;
+
+    /** Creates an exception for a space, with a reason of the kind {@link SyncReason.Kind#OTHER}. */
     @InternalApi
     public SyncException(String space, String reason) {
-        super("space '" + space + "' is not synchronised: " + reason);
+        this(space, new SyncReason(SyncReason.Kind.OTHER, String.valueOf(reason)));
+    }
+
+    /** Creates an exception for a space. */
+    @InternalApi
+    public SyncException(String space, SyncReason reason) {
+        super("space '" + space + "' is not synchronised: " + reason.message());
+        this.reason = reason;
+    }
+
+    /** {@return why the space is not synchronised} */
+    public SyncReason reason() {
+        return reason;
     }
 }

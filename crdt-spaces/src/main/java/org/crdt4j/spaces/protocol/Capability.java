@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.crdt4j.spaces.protocol;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An addition to version 1 of the protocol. A client or a server uses one only if the other side has announced it.
+ *
+ * <p>Release 0.3.0 refuses unknown frames, so a client announces its capabilities in a frame that this release accepts: a {@link Frame.Watch}
+ * of the reserved space, with one bit for each capability in place of the digest. A later server answers with a {@link Frame.Offer}, and
+ * release 0.3.0 with {@link Frame.Tags}. Unknown bits are ignored.
+ */
+public enum Capability {
+    /** The server may send {@link Frame.Reason}. */
+    REASONS(0);
+
+    private final long mask;
+
+    Capability(int bit) {
+        mask = 1L << bit;
+    }
+
+    /** Returns the capabilities of this release. */
+    public static Set<Capability> all() {
+        return EnumSet.allOf(Capability.class);
+    }
+
+    /** Returns the frame with which a client announces some capabilities. */
+    public static Frame.Watch announcement(Set<Capability> capabilities) {
+        return new Frame.Watch(List.of(Secrets.SPACE), List.of(toBits(capabilities)));
+    }
+
+    /** Returns the capabilities that a frame of a client announces, or null if it is no announcement. */
+    public static @Nullable Set<Capability> announcedBy(Frame frame) {
+        return frame instanceof Frame.Watch watch && watch.spaces().equals(List.of(Secrets.SPACE))
+                ? fromBits(watch.digests().get(0))
+                : null;
+    }
+
+    static long toBits(Set<Capability> capabilities) {
+        return capabilities.stream().mapToLong(each -> each.mask).reduce(0, (left, right) -> left | right);
+    }
+
+    static Set<Capability> fromBits(long bits) {
+        Set<Capability> known = all();
+        known.removeIf(each -> (bits & each.mask) == 0);
+        return known;
+    }
+}
