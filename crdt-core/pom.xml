@@ -90,7 +90,8 @@
           <testExcludes>
             <!-- Needs a JSON library, and is no law. -->
             <testExclude>org/crdt4j/testkit/conformance/**</testExclude>
-            <!-- Needs crdt-spaces. -->
+            <!-- These need crdt-spaces. -->
+            <testExclude>org/crdt4j/testkit/spaces/**</testExclude>
             <testExclude>org/crdt4j/testkit/store/**</testExclude>
           </testExcludes>
         </configuration>

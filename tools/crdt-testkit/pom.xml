@@ -22,7 +22,7 @@
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-core</artifactId>
     </dependency>
-    <!-- Only for org.crdt4j.testkit.store. -->
+    <!-- Only for org.crdt4j.testkit.spaces and org.crdt4j.testkit.store. -->
     <dependency>
       <groupId>org.crdt4j</groupId>
       <artifactId>crdt-spaces</artifactId>

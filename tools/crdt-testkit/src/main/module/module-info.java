@@ -10,5 +10,6 @@ module org.crdt4j.testkit {
     exports org.crdt4j.testkit;
     exports org.crdt4j.testkit.conformance;
     exports org.crdt4j.testkit.proxy;
+    exports org.crdt4j.testkit.spaces;
     exports org.crdt4j.testkit.store;
 }

@@ -62,7 +62,7 @@ final class ConnectionTest {
             long most = Math.min(30_000, 200L << failures);
             assertTrue(pause.delay().toMillis() >= most / 2 && pause.delay().toMillis() <= most, pause::toString);
             if (failures == 9) {
-                assertTrue(ann.status("list").reason().contains("the cable is cut"));
+                assertTrue(ann.status("list").reason().contains("the network is switched off"));
                 cable.mend();
             }
             pause.task().run();

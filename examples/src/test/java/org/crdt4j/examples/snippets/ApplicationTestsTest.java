@@ -8,11 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.crdt4j.causality.ReplicaId;
 import org.crdt4j.net.node.GossipNode;
 import org.crdt4j.net.transport.InMemoryNetwork;
 import org.crdt4j.replica.Replica;
+import org.crdt4j.testkit.spaces.TestClient;
+import org.crdt4j.testkit.spaces.TestServer;
 import org.junit.jupiter.api.Test;
 
 /** The code of docs/guide/application-tests.md. */
@@ -75,6 +78,25 @@ class ApplicationTestsTest {
             eu.counter("sold").increment();
             assertTrue(us.await(eu.version(), Duration.ofMinutes(1))); // no sleep: it returns when the change is there
             assertEquals(1, us.counter("sold").value());
+        }
+        // end
+    }
+
+    @Test
+    void clients() {
+        // snippet: test-clients
+        try (TestServer server = TestServer.start()) {
+            TestClient ann = server.client("ann");
+            TestClient bob = server.client("bob");
+
+            ann.goOffline();
+            ann.space("list").set("items").add("milk");
+            ann.restart(); // the change is in the store of her device
+            bob.space("list").set("items").add("tea");
+            bob.sync("list");
+
+            ann.goOnline();
+            assertEquals(Set.of("milk", "tea"), ann.sync("list").set("items").snapshot());
         }
         // end
     }
